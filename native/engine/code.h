@@ -55,6 +55,8 @@ struct PlaceCode {
   bool latched = false;
   bool operators = false;       // its tokens are an operator's words, and of nobody else
   bool splat_entries = false;
+  bool departures_matter = false;   // to an action of this plan
+  bool written_forms = true;    // what people write for it may have to be converted
   NodePtr entries, capacity, ttl;   // null when not given
   std::optional<std::size_t> fixed_capacity = {};             // as far as they are known when compiled
   std::optional<std::chrono::milliseconds> fixed_ttl = {};
@@ -168,6 +170,7 @@ struct ActionCode {
   // A search may leave out what an earlier one tried in vain: nothing but a token that arrives, or what `look_at` is
   // told of, changes its outcome.
   bool incremental = false;
+  bool pair = false;                       // is_pair()
   std::vector<TokenArc> token_arcs;        // those that take tokens, in order
   Span span;
 };

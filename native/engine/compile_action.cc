@@ -47,6 +47,7 @@ void PlanCompiler::compile_action(const syntax::ActionDecl& decl, const Shape& o
   consequences_ = nullptr;
   find_joins(code);
   index_places(code);
+  code.pair = is_pair(code);
   note_conditions(code);
   code.slots = slots_;
   code_.actions.push_back(std::move(code));

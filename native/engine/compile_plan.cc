@@ -4,6 +4,7 @@
 
 #include "check/builtins.h"
 #include "engine/compiler.h"
+#include "values/written.h"
 
 namespace plan::engine {
 
@@ -15,7 +16,7 @@ namespace {
 // The built-in ones come first in a list and are asked for by name least.
 std::uint32_t find_named(const auto& list, std::string_view name) {
   for (std::size_t i = list.size(); i-- > 0;) {
-    if (list[i].name == name) return static_cast<std::uint32_t>(i);
+    if (same_text(list[i].name, name)) return static_cast<std::uint32_t>(i);
   }
   return kNone;
 }
@@ -163,6 +164,7 @@ void PlanCompiler::compile_variable(const syntax::VariableDecl& decl) {
 void PlanCompiler::fix_attributes(PlaceCode& place) {
   const auto* capacity = dynamic_cast<const Constant*>(place.capacity.get());
   const auto* ttl = dynamic_cast<const Constant*>(place.ttl.get());
+  place.written_forms = place.type.fixed ? values::has_written_forms(*place.type.fixed) : place.type.declared();
   place.fixed_capacity.reset();
   place.fixed_ttl.reset();
   try {
@@ -227,6 +229,9 @@ void PlanCompiler::index_readers() {
     for (const std::uint32_t place : on.arrivals) code_.arrival_readers[place].push_back(i);
     for (const std::uint32_t place : on.departures) code_.departure_readers[place].push_back(i);
     for (const std::uint32_t place : on.room) code_.room_readers[place].push_back(i);
+    for (const auto* places : {&on.departures, &on.room}) {
+      for (const std::uint32_t place : *places) code_.places[place].departures_matter = true;
+    }
     if (on.own_region) code_.region_readers[kOwnRegion].push_back(i);
     if (on.input_region) code_.region_readers[kInputRegion].push_back(i);
     if (on.references) code_.reference_readers.push_back(i);

@@ -222,16 +222,7 @@ Effects Engine::advance(const Input& input, Instant now, std::uint64_t max_firin
   state.changed = false;
   state.search_steps = 0;
   if (now > state.now || !std::holds_alternative<Tick>(input)) state.instant_firings = 0;
-  state.now = std::max(now, state.now);
-  while (!state.timers.empty() && std::get<0>(*state.timers.begin()) <= state.now) {
-    const auto [at, number, action] = *state.timers.begin();
-    state.timers.erase(state.timers.begin());
-    Process* process = state.processes[number].get();
-    if (!process || process->ended) continue;
-    if (action == kNone) state.expiring.insert(number);
-    else if (action < process->actions.size()) state.look_at(*process, action);
-  }
-  if (state.clock.turn(state.now)) state.look_at_clock();
+  if (now != state.now || !state.timers.empty()) state.pass_time(now);
   std::visit([&](const auto& one) { state.take(one); }, input);
   state.run(max_firings);
   state.publish();
@@ -262,7 +253,7 @@ Result<Value> Engine::ask(std::string_view function, std::vector<Value> argument
   ReadOnlyView view(*state_, process);
   Evaluation evaluation(view, state_->limits.steps_per_firing, state_->limits.call_depth);
   try {
-    return evaluation.call(index, std::move(arguments), process.code->functions[index].span);
+    return evaluation.call(index, arguments, process.code->functions[index].span);
   } catch (const EvaluationError& error) {
     return Error{"engine.failed", error.what(), {}};
   }

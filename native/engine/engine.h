@@ -152,6 +152,7 @@ struct Failure {                   // of a process
 };
 
 struct Effects {
+  Effects() noexcept {}            // with `= default`, g++ zeroes all its bytes by a slow instruction, in each step
   std::vector<Message> messages;
   std::vector<Batch> batches;
   std::vector<DeadLetter> dead_letters;

@@ -32,30 +32,31 @@ std::optional<Value> Evaluation::call_defined(std::string_view name, std::span<c
   const std::uint32_t function = process_.code().function(name);
   if (function == kNone) return std::nullopt;
   if (block != nullptr) throw EvaluationError("ARGUMENT_MISMATCH", "'" + std::string(name) + "' does not expect a block");
-  return call(function, {arguments.begin(), arguments.end()}, at_);
+  return call(function, arguments, at_);
 }
 
-Value Evaluation::call(std::uint32_t function, std::vector<Value> arguments, Span site) {
+Value Evaluation::call(std::uint32_t function, std::span<const Value> arguments, Span site) {
   const FunctionCode& code = process_.code().functions[function];
   spend(1);
   if (stack_.size() >= max_depth_) {
     throw EvaluationError("LIMIT_CALL_DEPTH", "calls are nested deeper than " + std::to_string(max_depth_) + " (limit 'calls')");
   }
+  constexpr std::size_t kUsualDepth = 8;
+  stack_.reserve(kUsualDepth);
   stack_.push_back({code.name, site});
   if (arguments.size() > most_arguments(code.parameters) || arguments.size() < least_arguments(code.parameters)) {
     throw EvaluationError("ARITY_MISMATCH", "'" + code.name + "' expects " + std::to_string(code.parameters.size()) +
                                                 " arguments, got " + std::to_string(arguments.size()));
   }
-  Frame frame{*this, {}};
-  frame.slots.resize(code.slots);
-  bind_parameters(code.parameters, arguments, "'" + code.name + "'", "ARITY_MISMATCH", frame);
+  Frame frame{*this, std::vector<Value>(code.slots)};
+  bind_parameters(code.parameters, arguments, code.name, frame);
   Value result;
   try {
     result = code.body->evaluate(frame);
   } catch (const Jump& jump) {   // next() and return() end the function
     result = jump.value();
   }
-  require(code.return_type, result, "the value returned by '" + code.name + "'", frame);
+  if (!code.return_type.surely_takes(result)) require(code.return_type, result, "the value returned by '" + code.name + "'", frame);
   stack_.pop_back();
   at_ = site;
   return result;
@@ -110,10 +111,27 @@ void require_parameter(const ParameterCode& parameter, const Value& value, std::
   for (const Value& element : value.as_array()) require({type, nullptr}, element, what, frame);
 }
 
+// Most calls have one argument of the right type for each parameter. False for all other calls.
+bool bind_plainly(const std::vector<ParameterCode>& parameters, std::span<const Value> arguments, Frame& frame) {
+  if (arguments.size() != parameters.size()) return false;
+  for (const ParameterCode& parameter : parameters) {
+    if (parameter.default_value || parameter.captures_rest || parameter.type.dynamic) return false;
+  }
+  const Value* argument = arguments.data();
+  for (const ParameterCode& parameter : parameters) {
+    if (!parameter.type.surely_takes(*argument)) return false;
+    if (parameter.slot != kNone) frame.slots[parameter.slot] = *argument;
+    ++argument;
+  }
+  return true;
+}
+
 }  // namespace
 
-void bind_parameters(const std::vector<ParameterCode>& parameters, std::span<const Value> arguments, std::string_view callee,
-                     std::string_view missing, Frame& frame) {
+void bind_parameters(const std::vector<ParameterCode>& parameters, std::span<const Value> arguments, std::string_view function, Frame& frame) {
+  if (bind_plainly(parameters, arguments, frame)) return;
+  const std::string callee = function.empty() ? "the lambda" : "'" + std::string(function) + "'";
+  const std::string_view missing = function.empty() ? "MISSING_REQUIRED_PARAMETER" : "ARITY_MISMATCH";
   std::vector<Value> bound;
   bound.reserve(parameters.size());
   bool optional = false;
@@ -131,7 +149,7 @@ void bind_parameters(const std::vector<ParameterCode>& parameters, std::span<con
   }
   const bool sized_rest = !parameters.empty() && parameters.back().captures_rest;
   if (sized_rest && arguments.size() > most_arguments(parameters)) {   // a lambda does not look at what it has no name for
-    throw EvaluationError("ARITY_MISMATCH", std::string(callee) + " expects at most " + std::to_string(parameters.size()) +
+    throw EvaluationError("ARITY_MISMATCH", callee + " expects at most " + std::to_string(parameters.size()) +
                                                 " arguments, got " + std::to_string(arguments.size()));
   }
   for (std::size_t i = 0; i < parameters.size(); ++i) require_parameter(parameters[i], bound[i], callee, frame);

@@ -91,7 +91,7 @@ class Evaluation final : public functions::Context, public Work {
     std::string_view function;
     Span site;
   };
-  values::Value call(std::uint32_t function, std::vector<values::Value> arguments, Span site);
+  values::Value call(std::uint32_t function, std::span<const values::Value> arguments, Span site);
   [[nodiscard]] const std::vector<Call>& stack() const { return stack_; }   // after a raise: where it happened
 
  private:
@@ -111,6 +111,8 @@ struct TypeCode {
   types::TypePtr fixed;         // null when dynamic
   NodePtr dynamic;              // null when fixed
   [[nodiscard]] bool declared() const { return fixed || dynamic; }
+  // False if the value is no instance, or if the type has to be computed first.
+  [[nodiscard]] bool surely_takes(const values::Value& value) const { return fixed ? values::instance_of(*fixed, value) : !dynamic; }
 };
 
 struct ParameterCode {
@@ -122,9 +124,9 @@ struct ParameterCode {
 };
 
 // Puts arguments into the slots of parameters, in order, so that a default may use those before it. Raises when there
-// are too few, too many, or wrong ones; `missing` is the issue of too few.
+// are too few, too many, or wrong ones. `function`: its name; empty for a lambda.
 void bind_parameters(const std::vector<ParameterCode>& parameters, std::span<const values::Value> arguments,
-                     std::string_view callee, std::string_view missing, Frame& frame);
+                     std::string_view function, Frame& frame);
 // How many arguments they take; SIZE_MAX for any number.
 [[nodiscard]] std::size_t least_arguments(const std::vector<ParameterCode>& parameters);
 [[nodiscard]] std::size_t most_arguments(const std::vector<ParameterCode>& parameters);

@@ -25,8 +25,10 @@ class Body final : public ReadOnlyView {
     const VariableCode& code = process_.code->variables[slot];
     state_.require_type(process_, code.type, code.slots, value, "'$", code.name);
     Cell& cell = process_.variables[slot];
-    const std::uint64_t version = cell.version + 1;
-    state_.undo.emplace_back(slot, std::exchange(cell, Cell{std::move(value), version, state_.now}));
+    state_.undo.emplace_back(slot, cell);
+    cell.value = std::move(value);
+    ++cell.version;
+    cell.since = state_.now;
   }
 
   void send(std::uint32_t place, Value value) override { to_place(process_, place, std::move(value)); }
@@ -72,7 +74,7 @@ class Body final : public ReadOnlyView {
     values::ProcessIdentity identity{state_.identity.certname, resource_name(code->name, title)};
     if ((title_given || state_.titles_given) && state_.local(identity)) throw EvaluationError("DUPLICATE_PROCESS", "there is a process " + identity.resource + " already");
     Process& child = state_.make_process(*code, std::move(identity), title, process_.number);
-    made_.push_back(child.number);
+    rest().made.push_back(child.number);
     state_.set_parameters(child, given.build());
     return child.self;
   }
@@ -83,19 +85,20 @@ class Body final : public ReadOnlyView {
     if (!code->lineage->is_a(process_.made_with->name)) {
       throw EvaluationError("NOT_A_PLAN", "a process made with " + process_.made_with->name + " cannot become " + code->name);
     }
-    become_ = code;
+    rest().become = code;
   }
 
   void orchestrate(const Value& process) override { conversation(process, engine::MessageKind::join); }
   void release(const Value& process) override { conversation(process, engine::MessageKind::leave); }
 
   void say(std::size_t severity, std::span<const Value> values) override {
-    if (said_.size() > Voice::kLines) return;      // the rest would be left out
-    said_.push_back({process_.identity.resource, static_cast<Severity>(severity), log_line(values), state_.firings});
+    if (rest().said.size() > Voice::kLines) return;      // the rest would be left out
+    rest().said.push_back({process_.identity.resource, static_cast<Severity>(severity), log_line(values), state_.firings});
   }
 
   // What overflows makes the firing fail before anything is done.
   void check_room() {
+    if (state_.outgoing.empty()) return;
     std::map<std::pair<Process*, std::uint32_t>, std::size_t> sent;
     for (const Outgoing& effect : state_.outgoing) {
       if (effect.kind != Outgoing::Kind::token) continue;
@@ -112,12 +115,13 @@ class Body final : public ReadOnlyView {
 
   // The processes that were made get their entries: one whose entries raise makes the firing fail.
   void start_children() {
-    for (const std::uint32_t child : made_) state_.start_process(*state_.processes[child]);
+    if (!rest_) return;
+    for (const std::uint32_t child : rest().made) state_.start_process(*state_.processes[child]);
   }
 
   // What it did, for traces.
-  void tell(Firing& firing) {
-    firing.sent = std::move(sent_);
+  [[gnu::noinline]] void tell(Firing& firing) {
+    firing.sent = std::move(rest().sent);
     std::set<std::uint32_t> told;
     for (const auto& [slot, _] : state_.undo) {
       if (told.insert(slot).second) firing.assigned.emplace_back(process_.code->variables[slot].name, process_.variables[slot].value);
@@ -125,29 +129,35 @@ class Body final : public ReadOnlyView {
   }
 
   void commit() {
-    for (Said& line : said_) state_.voice.say(std::move(line), state_.now, state_.effects->said);
     for (const auto& [slot, _] : state_.undo) state_.variable_changed(process_, slot);
     for (Outgoing& effect : state_.outgoing) apply(effect);
-    if (!batch_.resources.empty()) {
-      batch_.id = ++state_.batches;
-      for (const Value& resource : batch_.resources) remember(resource);
-      state_.effects->batches.push_back(batch_);
-      state_.unsynced.push_back({batch_, process_.number});
+    for (const auto& [slot, _] : state_.undo) {
+      if (!process_.code->narrowed_by[slot].empty()) state_.refuse_narrowed(process_, slot);
     }
-    for (const auto& [slot, _] : state_.undo) state_.refuse_narrowed(process_, slot);
-    if (become_) state_.become(process_, *become_);
-    if (ended_) state_.end_process(process_, *ended_);
+    if (rest_) commit_rest();
   }
 
   void rollback() {
     for (auto at = state_.undo.rbegin(); at != state_.undo.rend(); ++at) process_.variables[at->first] = at->second;
-    for (auto child = made_.rbegin(); child != made_.rend(); ++child) {
+    for (auto child = rest().made.rbegin(); child != rest().made.rend(); ++child) {
       PLAN_ASSERT(*child + 1 == state_.processes.size());
       state_.forget_last_process();
     }
   }
 
  private:
+  [[gnu::noinline]] void commit_rest() {
+    for (Said& line : rest_->said) state_.voice.say(std::move(line), state_.now, state_.effects->said);
+    if (Batch& batch = rest_->batch; !batch.resources.empty()) {
+      batch.id = ++state_.batches;
+      for (const Value& resource : batch.resources) remember(resource);
+      state_.effects->batches.push_back(batch);
+      state_.unsynced.push_back({batch, process_.number});
+    }
+    if (rest_->become) state_.become(process_, *rest_->become);
+    if (rest_->ended) state_.end_process(process_, *rest_->ended);
+  }
+
   void to_place(Process& owner, std::uint32_t place, Value value) {
     if (place == kResourcesToSync) return to_sync(value);
     const PlaceCode& code = owner.code->places[place];
@@ -168,7 +178,7 @@ class Body final : public ReadOnlyView {
     }
     state_.require_size(value, "'", "resources_to_sync");
     if (state_.tracing) note("resources_to_sync", value);
-    batch_.resources.push_back(value);
+    rest().batch.resources.push_back(value);
   }
 
   void to_state(Process& owner, std::uint32_t region, std::string_view name) {
@@ -213,26 +223,26 @@ class Body final : public ReadOnlyView {
   }
 
   void add_message(Message message) {
-    state_.outgoing.push_back({Outgoing::Kind::message, nullptr, static_cast<std::uint32_t>(messages_.size()), 0, {}});
-    messages_.push_back(std::move(message));
+    state_.outgoing.push_back({Outgoing::Kind::message, nullptr, static_cast<std::uint32_t>(rest().messages.size()), 0, {}});
+    rest().messages.push_back(std::move(message));
   }
 
   [[nodiscard]] std::string name_for(const Process& owner, const std::string& queue) const {
     return &owner == &process_ ? queue : process_name(owner) + "." + queue;
   }
 
-  void note(std::string queue, Value value) { sent_.push_back({std::move(queue), std::move(value)}); }
+  void note(std::string queue, Value value) { rest().sent.push_back({std::move(queue), std::move(value)}); }
 
   void apply(Outgoing& effect) {
     if (effect.process && effect.process != &process_ && effect.process->ended) return return_to_sender(effect);
     switch (effect.kind) {
       case Outgoing::Kind::move: state_.move(*effect.process, effect.slot, effect.state); return;
-      case Outgoing::Kind::message: state_.send_message(std::move(messages_[effect.slot])); return;
+      case Outgoing::Kind::message: state_.send_message(std::move(rest().messages[effect.slot])); return;
       case Outgoing::Kind::token: break;
     }
     if (effect.slot == kEnd || effect.slot == kFail) {
       Ended ended{effect.slot == kFail, effect.value};
-      if (effect.process == &process_) ended_ = std::move(ended);
+      if (effect.process == &process_) rest().ended = std::move(ended);
       else state_.end_process(*effect.process, ended);
       return;
     }
@@ -257,14 +267,20 @@ class Body final : public ReadOnlyView {
     state_.desired.push_back(resource);
   }
 
-  std::vector<Message> messages_;
-  std::vector<QueuedValue> sent_;              // for traces
-  std::vector<Said> said_;
-  std::vector<std::uint32_t> made_;
-  Batch batch_;
+  // What most firings do not need is made on first use.
+  struct Rest {
+    std::vector<Message> messages;
+    std::vector<QueuedValue> sent;             // for traces
+    std::vector<Said> said;
+    std::vector<std::uint32_t> made;
+    Batch batch;
+    const PlanCode* become = nullptr;
+    std::optional<Ended> ended;
+  };
+  Rest& rest() { return rest_ ? *rest_ : rest_.emplace(); }
+
+  std::optional<Rest> rest_;
   std::optional<std::uint32_t> moved_;
-  const PlanCode* become_ = nullptr;
-  std::optional<Ended> ended_;
 };
 
 // Takes the tokens of the match out of their places.
@@ -273,9 +289,13 @@ void take_tokens(Engine::State& state) {
   for (const Selection& selection : state.match.selections) {
     if (!selection.consumed) continue;
     TokenList& tokens = selection.owner->places[selection.place];
-    const bool was_full = state.full(*selection.owner, selection.place);
-    for (const Token* token : selection.tokens) state.taken.push_back({selection.owner, selection.place, tokens.take(token)});
-    state.departed(*selection.owner, selection.place, was_full);
+    const bool matters = selection.owner->code->places[selection.place].departures_matter || !state.watchers.empty();
+    const bool was_full = matters && state.full(*selection.owner, selection.place);
+    for (const Token* token : selection.tokens) {
+      if (token->serial == state.word) state.heard_in = state.firings;
+      state.taken.emplace_back(selection.owner, selection.place, tokens.take(token));
+    }
+    if (matters) state.departed(*selection.owner, selection.place, was_full);
   }
 }
 
@@ -284,7 +304,7 @@ Value describe_tokens(const std::vector<TakenToken>& taken) {
   for (const TakenToken& one : taken) {
     values::HashBuilder letter;
     letter.set("queue", Value::string(one.owner->code->places[one.place].name));
-    letter.set("value", one.token.value);
+    letter.set("value", one.value);
     letters.push_back(letter.build());
   }
   return Value::array(std::move(letters));
@@ -320,6 +340,31 @@ std::string call_stack(const Engine::State& state, const Evaluation& evaluation)
   return text;
 }
 
+// What follows is rare, and would slow fire() down if it were inlined there.
+
+[[gnu::cold, gnu::noinline]] void begin_trace(Engine::State& state, const Process& process, const ActionCode& code) {
+  state.effects->firings.push_back({process_name(process), code.name, state.now, state.firings, std::move(state.match.received), {}, {}, {}});
+}
+
+[[gnu::cold, gnu::noinline]] void report_failure(Engine::State& state, Process& process, std::uint32_t action, const Evaluation& evaluation,
+                                                 const EvaluationError& error) {
+  if (state.tracing) state.effects->firings.back().error = error.what();
+  DeadLetter letter;
+  letter.action = process.code->actions[action].name;
+  letter.message = error.what();
+  letter.place = state.place_of(evaluation.where());
+  letter.stack = call_stack(state, evaluation);
+  letter.tokens = describe_tokens(state.taken);
+  state.tell_failure(process, action, letter);
+  state.dead_letter(process, std::move(letter));
+}
+
+[[gnu::cold, gnu::noinline]] void stop_loop(Engine::State& state, Process& process, const ActionCode& code) {
+  state.end_process(process, {true, Value::string("more than " + std::to_string(state.limits.firings_per_instant) +
+                                                  " firings without new input (limit 'firings'); the last was of '" + code.name +
+                                                  "' of plan '" + process.code->name + "' at " + state.place_of(code.span).text())});
+}
+
 }  // namespace
 
 void Engine::State::run(std::uint64_t max_firings) {
@@ -327,17 +372,17 @@ void Engine::State::run(std::uint64_t max_firings) {
   settle_conditions();
   do {
     if (firings == last) return;
-    while (fire_next()) {
+    while (!candidates.empty() && fire_next()) {
       if (!held.empty()) deliver_held();
       if (firings == last) return;
     }
-    expire();
+    if (!expiring.empty()) expire();
   } while ((!held.empty() && deliver_held()) || !candidates.empty() || clock_goes_on());
 }
 
 // When nothing is left to do in a minute that was left out, the next one is shown.
 bool Engine::State::clock_goes_on() {
-  if (!clock.step()) return false;
+  if (!clock.may_step() || !clock.step()) return false;
   look_at_clock();
   return true;
 }
@@ -371,23 +416,28 @@ void Engine::State::resume_behind(bool fired) {
       processes[one.process]->actions[one.action].candidate = false;
       continue;
     }
-    candidates.push_back(one);
-    std::push_heap(candidates.begin(), candidates.end(), std::greater<>());
+    add_candidate(one);
   }
 }
 
 // Its match is in `match` then. If it is not enabled, what it waits for is noted.
-bool Engine::State::is_enabled(const Candidate& one) {
+bool Engine::State::is_enabled(Candidate one) {
   Process* process = processes[one.process].get();
   if (!process || process->ended || one.action >= process->actions.size()) return false;
   ActionState& memory = process->actions[one.action];
   if (memory.last != one.last) return false;       // of an action that is no more
   memory.candidate = false;
-  Search found = search(*this, *process, one.action);
-  tell_guard_error(*process, one.action, found);
+  const ActionCode& code = process->code->actions[one.action];
+  const Pairing pairing = code.pair && !memory.held_up ? search_pair(*this, *process, code, memory.searched) : Pairing::unknown;
+  return pairing == Pairing::unknown ? search_and_note(*process, one.action) : pairing == Pairing::found;
+}
+
+bool Engine::State::search_and_note(Process& process, std::uint32_t action) {
+  Search found = search(*this, process, action);
+  tell_guard_error(process, action, found);
   if (found.found) return true;
-  if (found.wake) timers.emplace(*found.wake, one.process, one.action);
-  hold_up(memory, std::move(found.held_up));
+  if (found.wake) timers.emplace(*found.wake, process.number, action);
+  hold_up(process.actions[action], std::move(found.held_up));
   return false;
 }
 
@@ -446,10 +496,8 @@ void Engine::State::fire(Process& process, std::uint32_t action) {
   changed = true;
   count_as_used(memory, match);
   take_tokens(*this);
-  if (word != 0 && std::any_of(taken.begin(), taken.end(), [&](const TakenToken& one) { return one.token.serial == word; })) heard_in = firings;
   look_at_arrivals(process, action);
-  std::unique_ptr<Firing> firing;
-  if (tracing) firing = std::make_unique<Firing>(Firing{process_name(process), code.name, now, firings, std::move(match.received), {}, {}, {}});
+  if (tracing) begin_trace(*this, process, code);
 
   Body body(*this, process);
   Evaluation evaluation(body, limits.steps_per_firing, limits.call_depth);
@@ -461,31 +509,12 @@ void Engine::State::fire(Process& process, std::uint32_t action) {
     body.start_children();
   } catch (const EvaluationError& error) {
     body.rollback();
-    if (firing) {
-      firing->error = error.what();
-      effects->firings.push_back(std::move(*firing));
-    }
-    DeadLetter letter;
-    letter.action = code.name;
-    letter.message = error.what();
-    letter.place = place_of(evaluation.where());
-    letter.stack = call_stack(*this, evaluation);
-    letter.tokens = describe_tokens(taken);
-    tell_failure(process, action, letter);
-    dead_letter(process, std::move(letter));
-    return;
+    return report_failure(*this, process, action, evaluation, error);
   }
-  if (firing) {
-    body.tell(*firing);
-    effects->firings.push_back(std::move(*firing));
-  }
+  if (tracing) body.tell(effects->firings.back());
   body.commit();
-  match.slots = std::move(frame.slots);
-  if (++instant_firings > limits.firings_per_instant && !process.ended) {
-    end_process(process, {true, Value::string("more than " + std::to_string(limits.firings_per_instant) +
-                                              " firings without new input (limit 'firings'); the last was of '" + code.name +
-                                              "' of plan '" + process.code->name + "' at " + place_of(code.span).text())});
-  }
+  match.slots.swap(frame.slots);
+  if (++instant_firings > limits.firings_per_instant && !process.ended) stop_loop(*this, process, code);
 }
 
 // To the process, if it takes from `failures`. An action that does is not told of its own: it could go on failing for ever.
@@ -504,7 +533,6 @@ void Engine::State::tell_failure(Process& process, std::uint32_t action, const D
 
 // Drops the tokens whose time is over; called only when nothing more is enabled.
 void Engine::State::expire() {
-  if (expiring.empty()) return;
   for (const std::uint32_t number : std::exchange(expiring, {})) {
     Process* process = processes[number].get();
     if (!process || process->ended) continue;

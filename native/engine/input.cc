@@ -107,14 +107,14 @@ void Engine::State::take(const Leaving&) {
 }
 
 void Engine::State::take(const Posted& input) {
-  Process* known = find_process(input.process);
+  Process* known = input.process.empty() ? &root() : find_process(input.process);
   PLAN_ASSERT(known);              // see Engine::accepts
   Process& process = *known;
   const std::uint32_t place = process.code->place(input.queue);
   PLAN_ASSERT(place != kNone);
   if (process.ended) return;
   if (place == kEnd || place == kFail) end_process(process, {place == kFail, input.value});
-  else put(process, place, written_for(process, place, input.value), Value::undef());
+  else put(process, place, process.code->places[place].written_forms ? written_for(process, place, input.value) : input.value, Value::undef());
 }
 
 Status Engine::State::hears(const Ordered& input) {
@@ -146,6 +146,19 @@ void Engine::State::take(const Received& input) {
   else deliver(input.message);
 }
 void Engine::State::take(const Tick&) {}
+
+void Engine::State::pass_time(Instant to) {
+  now = std::max(to, now);
+  while (!timers.empty() && std::get<0>(*timers.begin()) <= now) {
+    const auto [at, number, action] = *timers.begin();
+    timers.erase(timers.begin());
+    Process* process = processes[number].get();
+    if (!process || process->ended) continue;
+    if (action == kNone) expiring.insert(number);
+    else if (action < process->actions.size()) look_at(*process, action);
+  }
+  if (clock.turn(now)) look_at_clock();
+}
 
 void Engine::State::look_at_clock() {
   for (const std::uint32_t number : punctual) {
@@ -323,8 +336,7 @@ void Engine::State::send_message(Message message) {
 }
 
 // Parameters, the output state and latched outputs of the root, as far as they are newer than what was told.
-void Engine::State::publish() {
-  if (!orchestrating) return;
+void Engine::State::publish_news() {
   const Process& process = root();
   const auto tell = [&](const std::string& name, const Value& value, std::uint64_t version) {
     std::uint64_t& told = published[name];

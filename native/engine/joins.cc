@@ -78,7 +78,7 @@ class Finder {
     }
     if (const auto* member = dynamic_cast<const MemberNode*>(&node)) {
       const std::uint32_t arc = arc_of(member->receiver(), path);
-      path.push_back({Value::string(member->name()), -1});
+      path.push_back({member->name(), -1});
       return arc;
     }
     const auto* access = dynamic_cast<const AccessNode*>(&node);
@@ -101,5 +101,15 @@ class Finder {
 }  // namespace
 
 void find_joins(ActionCode& code) { Finder(code).find(); }
+
+bool is_pair(const ActionCode& code) {
+  const auto plain = [](const ArcCode& arc) { return arc.takes_one && arc.has_pattern && arc.pattern.kind == syntax::PatternKind::variable && arc.pattern.slot != kNone; };
+  if (!code.incremental || code.arcs.size() != 2 || !std::all_of(code.arcs.begin(), code.arcs.end(), plain)) return false;
+  if (!code.unconditional_references.empty() || code.dependencies.all_variables) return false;      // room has to be computed
+  const ArcCode &first = code.arcs[0], &second = code.arcs[1];
+  const auto* guard = dynamic_cast<const BinaryNode*>(second.where.get());
+  return first.place != second.place && !first.where && guard && guard->op() == syntax::BinaryOp::equal && second.joins.size() == 1 &&
+         second.joins.front().other.arc == 0;
+}
 
 }  // namespace plan::engine

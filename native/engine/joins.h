@@ -28,4 +28,8 @@ struct Join {
 // Finds the equalities of all guards of an action; called once its arcs are compiled.
 void find_joins(ActionCode& code);
 
+// Does the action take a token from each of two queues, with one equality between them as its only guard? Called once all
+// else is known of its arcs.
+[[nodiscard]] bool is_pair(const ActionCode& code);
+
 }  // namespace plan::engine

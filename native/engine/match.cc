@@ -14,18 +14,8 @@ using values::EvaluationError;
 using values::Kind;
 using values::Value;
 
-void Selection::clear() {
-  owner = nullptr;
-  place = kNone;
-  consumed = false;
-  mark = {};
-  tokens.clear();
-  version = 0;
-}
 namespace {
 
-// An index is made only for lists at least this long. Once there, it serves shorter ones, too.
-constexpr std::size_t kWorthAnIndex = 8;
 // How often the searches between two firings may use up the steps of one.
 constexpr std::uint64_t kSearches = 64;
 
@@ -127,27 +117,27 @@ bool Matcher::each_token(std::uint32_t i, const Process& owner, std::uint32_t pl
 
 // By an equality with what is bound already, or with the seed of a later arc.
 std::optional<TokenIndex::Cursor> Matcher::look_up(std::uint32_t i, const TokenList& tokens) {
-  const bool worth_one = tokens.size() >= kWorthAnIndex;
   for (const Join& join : code_.arcs[i].joins) {
-    if (!worth_one && !tokens.has_index(join.own.path)) continue;
-    const std::optional<std::uint64_t> key = key_of(join.other);
-    if (key) return tokens.index(join.own.path).find(tokens, *key);
+    TokenIndex* index = tokens.index(join.own.path);
+    const Key key = index ? key_of(join.other) : kNoKey;
+    if (key != kNoKey) return index->find(key);
   }
   if (seed_arc_ == kNone || seed_arc_ < i) return std::nullopt;
   for (const Join& join : code_.arcs[seed_arc_].joins) {
-    if (join.other.arc != i || (!worth_one && !tokens.has_index(join.other.path))) continue;
-    const Value* part = follow(seed_->value, *join.own.path);
-    const std::optional<std::uint64_t> key = part ? equality_key(*part) : std::nullopt;
-    if (key) return tokens.index(join.other.path).find(tokens, *key);
+    TokenIndex* index = join.other.arc == i ? tokens.index(join.other.path) : nullptr;
+    const Key key = index ? equality_key(follow(seed_->value, *join.own.path)) : kNoKey;
+    if (key != kNoKey) return index->find(key);
   }
   return std::nullopt;
 }
 
-std::optional<std::uint64_t> Matcher::key_of(const JoinSide& side) {
-  if (side.node) return equality_key(side.node->evaluate(frame_));
+Key Matcher::key_of(const JoinSide& side) {
+  if (side.node) {
+    const Value value = side.node->evaluate(frame_);
+    return equality_key(&value);
+  }
   const Selection& selection = match_.selections[side.arc];
-  const Value* part = selection.tokens.empty() ? nullptr : follow(selection.tokens.front()->value, *side.path);
-  return part ? equality_key(*part) : std::nullopt;
+  return selection.tokens.empty() ? kNoKey : equality_key(follow(selection.tokens.front()->value, *side.path));
 }
 
 bool Matcher::taken(std::uint32_t before, const Process& owner, std::uint32_t place, const Token& token) const {
@@ -189,10 +179,7 @@ bool Matcher::match_token(std::uint32_t i) {
   Selection& selection = match_.selections[i];
   return each_token(i, process_, arc.place, [&](const Token& token) {
     if (taken(i, process_, arc.place, token) || !admits(arc, offer_of(token))) return false;
-    selection.owner = &process_;
-    selection.place = arc.place;
-    selection.consumed = true;
-    selection.tokens.assign(1, &token);
+    selection.consume(process_, arc.place, token);
     if (match(i + 1)) return true;
     selection.clear();
     return false;

@@ -105,20 +105,4 @@ std::uint64_t Matcher::pinned(std::uint32_t arc) const {
   return (*pinned_tuple_)[static_cast<std::size_t>(at - code_.token_arcs.begin())];
 }
 
-bool surely_disabled(const Engine::State& state, Process& process, std::uint32_t action) {
-  const ActionCode& code = process.code->actions[action];
-  if (!code.incremental) return false;
-  SearchMemory& searched = process.actions[action].searched;
-  std::uint64_t newest = 0;
-  for (const TokenArc& arc : code.token_arcs) {
-    const TokenList& tokens = process.places[arc.place];
-    if (tokens.empty()) {
-      searched = {state.serial, UINT64_MAX};
-      return true;
-    }
-    newest = std::max(newest, tokens.newest());
-  }
-  return searched.floor == UINT64_MAX && newest <= searched.seen;
-}
-
 }  // namespace plan::engine

@@ -57,7 +57,7 @@ class Matcher {
   template <typename Visit>
   bool each_token(std::uint32_t i, const Process& owner, std::uint32_t place, const Visit& visit);
   std::optional<TokenIndex::Cursor> look_up(std::uint32_t i, const TokenList& tokens);
-  std::optional<std::uint64_t> key_of(const JoinSide& side);
+  Key key_of(const JoinSide& side);
   [[nodiscard]] bool taken(std::uint32_t before, const Process& owner, std::uint32_t place, const Token& token) const;
   bool match_inhibit(std::uint32_t i, const Source& source, bool& found);
   bool match_one(std::uint32_t i, const Source& source, bool& found);

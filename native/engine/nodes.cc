@@ -47,7 +47,7 @@ void charge(Frame& frame, const Value& value) {
 }
 
 inline Value charged(Frame& frame, Value value) {
-  if (!value.is(Kind::integer) && !value.is(Kind::floating)) charge(frame, value);
+  if (depth_of(value) > 0) charge(frame, value);
   return value;
 }
 
@@ -59,7 +59,7 @@ class BoundBlock final : public functions::Block {
   Value call(std::span<const Value> arguments) override {
     frame_.evaluation.spend(1);
     for (const std::uint32_t flag : code_.flags) frame_.slots[flag] = Value::undef();
-    bind_parameters(code_.parameters, arguments, "the lambda", "MISSING_REQUIRED_PARAMETER", frame_);
+    bind_parameters(code_.parameters, arguments, {}, frame_);
     Value result = run();
     require(code_.return_type, result, "the value returned from the lambda", frame_);
     return result;
@@ -79,6 +79,21 @@ class BoundBlock final : public functions::Block {
 
   const LambdaCode& code_;
   Frame& frame_;
+};
+
+// The arguments of a call. A single one needs no memory of its own.
+class Arguments {
+ public:
+  Arguments(const std::vector<Item>& items, Frame& frame) : single_(items.size() == 1 && !items.front().splat) {
+    if (single_) one_ = items.front().node->evaluate(frame);
+    else if (!items.empty()) many_ = evaluate_items(items, frame);
+  }
+  [[nodiscard]] std::span<const Value> all() const { return single_ ? std::span(&one_, 1) : std::span(many_); }
+
+ private:
+  bool single_;
+  Value one_;
+  std::vector<Value> many_;
 };
 
 std::string lower(std::string_view text) {
@@ -153,6 +168,7 @@ Value ArrayNode::evaluate(Frame& frame) const {
 Value HashNode::evaluate(Frame& frame) const {
   frame.evaluation.spend(1);
   values::HashBuilder hash;
+  hash.reserve(entries_.size());
   for (const auto& [key, value] : entries_) {
     Value k = key->evaluate(frame);
     hash.set(std::move(k), value->evaluate(frame));
@@ -182,8 +198,11 @@ Value AccessNode::evaluate(Frame& frame) const {
   return Value::type(functions::parameterize(object.as_type(), keys));
 }
 
+MemberNode::MemberNode(Span span, NodePtr receiver, std::string_view name)
+    : Node(span), receiver_(std::move(receiver)), local_(dynamic_cast<const LocalVariable*>(receiver_.get())), name_(Value::string(name)) {}
+
 const Value* MemberNode::find(Frame& frame) const {
-  const Value* receiver = receiver_->find(frame);
+  const Value* receiver = local_ ? local_->find(frame) : receiver_->find(frame);
   if (!receiver || !receiver->is(Kind::hash)) return nullptr;
   const Value* value = receiver->as_hash().find(name_);
   return value ? value : &kUndef;
@@ -193,40 +212,41 @@ Value MemberNode::evaluate(Frame& frame) const {
   if (const Value* found = find(frame)) return *found;
   const Value receiver = receiver_->evaluate(frame);
   frame.evaluation.at(span());
+  const std::string_view name = name_.as_string();
   switch (receiver.kind()) {
     case Kind::process:
-      return frame.evaluation.process().member(receiver, name_);
+      return frame.evaluation.process().member(receiver, name);
     case Kind::hash: {
       const Value* value = receiver.as_hash().find(name_);
       return value ? *value : Value::undef();
     }
     case Kind::uri:
-      if (types::Uri::has_part(name_)) return values::uri_part(receiver, name_);
-      throw EvaluationError("NO_MEMBER", "a URI has no part '" + name_ + "'");
+      if (types::Uri::has_part(name)) return values::uri_part(receiver, name);
+      throw EvaluationError("NO_MEMBER", "a URI has no part '" + std::string(name) + "'");
     case Kind::undef:
-      throw EvaluationError("NO_MEMBER", "'." + name_ + "' is asked of undef");
+      throw EvaluationError("NO_MEMBER", "'." + std::string(name) + "' is asked of undef");
     case Kind::default_: case Kind::boolean: case Kind::integer: case Kind::floating: case Kind::string:
     case Kind::array: case Kind::regexp: case Kind::type: case Kind::sensitive: case Kind::timespan:
     case Kind::timestamp: case Kind::semver: case Kind::semver_range: case Kind::binary: case Kind::queue:
     case Kind::resource:
       break;
   }
-  throw EvaluationError("NO_MEMBER", "'." + name_ + "' is asked of a value without members: " + values::inspect(receiver));
+  throw EvaluationError("NO_MEMBER", "'." + std::string(name) + "' is asked of a value without members: " + values::inspect(receiver));
 }
 
 Value BuiltinCall::evaluate(Frame& frame) const {
-  const std::vector<Value> arguments = evaluate_items(arguments_, frame);
+  const Arguments arguments(arguments_, frame);
   frame.evaluation.at(span());
   frame.evaluation.spend(1);
-  if (!lambda_) return charged(frame, functions::call(function_, frame.evaluation, arguments, nullptr));
+  if (!lambda_) return charged(frame, functions::call(function_, frame.evaluation, arguments.all(), nullptr));
   BoundBlock block(*lambda_, frame);
-  return charged(frame, functions::call(function_, frame.evaluation, arguments, &block));
+  return charged(frame, functions::call(function_, frame.evaluation, arguments.all(), &block));
 }
 
 Value PlanCall::evaluate(Frame& frame) const {
-  std::vector<Value> arguments = evaluate_items(arguments_, frame);
+  const Arguments arguments(arguments_, frame);
   frame.evaluation.at(span());
-  return frame.evaluation.call(function_, std::move(arguments), span());
+  return frame.evaluation.call(function_, arguments.all(), span());
 }
 
 Value EffectCall::evaluate(Frame& frame) const {
@@ -287,6 +307,20 @@ Value UnaryNode::evaluate(Frame& frame) const {
   PLAN_ASSERT(false);
 }
 
+// Plans count, and compare with undef, more than anything else.
+[[gnu::always_inline]] inline Value BinaryNode::apply(const Value& left, const Value& right, Frame& frame) const {
+  frame.evaluation.at(span());
+  frame.evaluation.spend(1);
+  if (left.is(Kind::integer) && right.is(Kind::integer)) {
+    std::int64_t result = 0;
+    if (op_ == BinaryOp::add && !__builtin_add_overflow(left.as_integer(), right.as_integer(), &result)) return Value::integer(result);
+    if (op_ == BinaryOp::subtract && !__builtin_sub_overflow(left.as_integer(), right.as_integer(), &result)) return Value::integer(result);
+  } else if (right.is_undef() && (op_ == BinaryOp::equal || op_ == BinaryOp::not_equal)) {
+    return Value::boolean(left.is_undef() == (op_ == BinaryOp::equal));
+  }
+  return apply_to_any(left, right, frame);
+}
+
 Value BinaryNode::evaluate(Frame& frame) const {
   const Value* found = left_->find(frame);
   Value made = found ? Value() : left_->evaluate(frame);
@@ -297,9 +331,7 @@ Value BinaryNode::evaluate(Frame& frame) const {
   return apply(made, right_->evaluate(frame), frame);
 }
 
-Value BinaryNode::apply(const Value& left, const Value& right, Frame& frame) const {
-  frame.evaluation.at(span());
-  frame.evaluation.spend(1);
+Value BinaryNode::apply_to_any(const Value& left, const Value& right, Frame& frame) const {
   switch (op_) {
     case BinaryOp::add: return charged(frame, values::add(left, right));
     case BinaryOp::subtract: return charged(frame, values::subtract(left, right));
@@ -343,13 +375,18 @@ void assign_local(const TargetCode& target, const Value& value, Frame& frame) {
   frame.slots[target.slot] = value;
 }
 
-void assign(const TargetCode& target, const Value& value, Frame& frame) {
+void assign_parts(const TargetCode& target, const Value& value, Frame& frame);
+
+inline void assign(const TargetCode& target, const Value& value, Frame& frame) {
   switch (target.kind) {
     case TargetCode::Kind::nothing: return;
     case TargetCode::Kind::local: assign_local(target, value, frame); return;
     case TargetCode::Kind::plan_variable: frame.evaluation.process().assign(target.slot, value); return;
-    case TargetCode::Kind::parts: break;
+    case TargetCode::Kind::parts: assign_parts(target, value, frame); return;
   }
+}
+
+void assign_parts(const TargetCode& target, const Value& value, Frame& frame) {
   if (value.is(Kind::hash)) {
     for (const TargetCode& part : target.parts) {
       const Value* found = value.as_hash().find(part.name);

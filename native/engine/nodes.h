@@ -127,16 +127,16 @@ class CurrentState final : public Node {
 
 class MemberNode final : public Node {
  public:
-  MemberNode(Span span, NodePtr receiver, std::string name)
-      : Node(span), receiver_(std::move(receiver)), name_(std::move(name)) {}
+  MemberNode(Span span, NodePtr receiver, std::string_view name);
   [[nodiscard]] const Node& receiver() const { return *receiver_; }
-  [[nodiscard]] const std::string& name() const { return name_; }
+  [[nodiscard]] const values::Value& name() const { return name_; }
   [[nodiscard]] values::Value evaluate(Frame& frame) const override;
   [[nodiscard]] const values::Value* find(Frame& frame) const override;
 
  private:
   NodePtr receiver_;
-  std::string name_;
+  const LocalVariable* local_;   // the receiver, if it is one
+  values::Value name_;
 };
 
 struct LambdaCode {
@@ -230,6 +230,7 @@ class BinaryNode final : public Node {
 
  private:
   [[nodiscard]] values::Value apply(const values::Value& left, const values::Value& right, Frame& frame) const;
+  [[nodiscard]] values::Value apply_to_any(const values::Value& left, const values::Value& right, Frame& frame) const;
 
   syntax::BinaryOp op_;
   NodePtr left_, right_;

@@ -75,7 +75,7 @@ Result<Value> Engine::ask(std::string_view process, std::string_view plan, std::
   for (const ParameterCode& parameter : code->functions[index].parameters) arguments.push_back(view.shown(parameter.name));
   Evaluation evaluation(view, state_->limits.steps_per_firing, state_->limits.call_depth);
   try {
-    return evaluation.call(index, std::move(arguments), code->functions[index].span);
+    return evaluation.call(index, arguments, code->functions[index].span);
   } catch (const EvaluationError& error) {
     return Error{"engine.failed", error.what(), {}};
   }

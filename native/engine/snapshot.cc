@@ -70,7 +70,7 @@ json::value write_action(const ActionCode& code, const ActionState& action) {
 }
 
 json::value write_process(const Process& process) {
-  json::object variables, queues, regions, actions;
+  json::object variables(process.variables.size()), queues(process.places.size()), regions, actions(process.actions.size());
   for (std::size_t i = 0; i < process.variables.size(); ++i) {
     const Cell& cell = process.variables[i];
     if (i == kFacts || i == kTrusted || i == kServerFacts || i == kTitle) continue;    // given anew each time
@@ -332,7 +332,7 @@ class Reader {
         if (const auto lifetime = state_.ttl(process, place)) {
           state_.timers.emplace(token.arrived + *lifetime, process.number, kNone);
         }
-        process.places[place].push(std::move(token));
+        process.places[place].push(std::move(token.value), std::move(token.from), token.arrived, token.serial);
       }
     }
     return known;

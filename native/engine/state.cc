@@ -93,12 +93,9 @@ void Engine::State::look_at(Process& process, std::uint32_t action) {
   look_at_arrivals(process, action);
 }
 
-void Engine::State::look_at_arrivals(Process& process, std::uint32_t action) {
-  ActionState& memory = process.actions[action];
-  if (process.ended || memory.candidate || surely_disabled(*this, process, action)) return;
-  memory.candidate = true;
-  candidates.push_back({memory.last, process.number, action});
-  std::push_heap(candidates.begin(), candidates.end(), std::greater<>());
+void Engine::State::add_candidate(Candidate one) {
+  candidates.push_back(one);
+  if (candidates.size() > 1) std::push_heap(candidates.begin(), candidates.end(), std::greater<>());
 }
 
 void Engine::State::look_at_all(Process& process) {
@@ -113,26 +110,6 @@ void Engine::State::doubt_conditions(const Process& process, const Reads& reads)
     const ArcCode& arc = process.code->actions[conditions[i].action].arcs[conditions[i].arc];
     if (reads(*arc.dependencies)) doubtful.emplace_back(process.number, i);
   }
-}
-
-void Engine::State::arrived(Process& process, std::uint32_t place) {
-  changed = true;
-  const PlaceCode& code = process.code->places[place];
-  for (const std::uint32_t action : process.code->arrival_readers[place]) {
-    if (code.latched) look_at(process, action);
-    else look_at_arrivals(process, action);
-  }
-  if (code.direction == syntax::Direction::output) others_changed();
-}
-
-void Engine::State::departed(Process& process, std::uint32_t place, bool was_full) {
-  changed = true;
-  for (const std::uint32_t action : process.code->departure_readers[place]) look_at(process, action);
-  if (was_full) {
-    for (const std::uint32_t action : process.code->room_readers[place]) look_at(process, action);
-  }
-  const syntax::Direction direction = process.code->places[place].direction;
-  if (direction == syntax::Direction::output || (was_full && direction == syntax::Direction::input)) others_changed();
 }
 
 void Engine::State::variable_changed(Process& process, std::uint32_t variable) {
@@ -170,20 +147,21 @@ void Engine::State::tell_mourners() {
 }
 
 void Engine::State::put(Process& process, std::uint32_t place, Value value, Value from) {
-  if (place == kDrain) {
-    changed = true;
-    return;
-  }
+  changed = true;
+  if (place == kDrain) return;
   const PlaceCode& code = process.code->places[place];
   TokenList& tokens = process.places[place];
-  const std::optional<std::chrono::milliseconds> lifetime = ttl(process, place);
-  changed = true;
-  if (lifetime) longest_wait = std::max(longest_wait, *lifetime);
+  if (code.ttl) schedule_expiry(process, place);
   if (code.latched) tokens.clear();
-  tokens.push({std::move(value), std::move(from), now, ++serial});
-  if (lifetime && lifetime->count() == 0) expiring.insert(process.number);      // when nobody takes it now
-  else if (lifetime) timers.emplace(now + *lifetime, process.number, kNone);
+  tokens.push(std::move(value), std::move(from), now, ++serial);
   arrived(process, place);
+}
+
+[[gnu::noinline]] void Engine::State::schedule_expiry(Process& process, std::uint32_t place) {
+  const std::chrono::milliseconds lifetime = *ttl(process, place);
+  longest_wait = std::max(longest_wait, lifetime);
+  if (lifetime.count() == 0) expiring.insert(process.number);      // when nobody takes it now
+  else timers.emplace(now + lifetime, process.number, kNone);
 }
 
 void Engine::State::set_variable(Process& process, std::uint32_t slot, Value value) {
@@ -200,11 +178,7 @@ void Engine::State::move(Process& process, std::uint32_t region, std::uint32_t t
   region_changed(process, region);
 }
 
-std::size_t Engine::State::capacity(Process& process, std::uint32_t place) {
-  const PlaceCode& code = process.code->places[place];
-  if (code.latched) return SIZE_MAX;
-  if (!code.capacity) return limits.capacity;
-  if (code.fixed_capacity) return *code.fixed_capacity;
+std::size_t Engine::State::compute_capacity(Process& process, const PlaceCode& code) {
   ReadOnlyView view(*this, process);
   Evaluation evaluation(view, limits.steps_per_firing, limits.call_depth);
   Frame frame{evaluation, std::vector<Value>(code.slots)};
@@ -221,9 +195,8 @@ std::optional<std::chrono::milliseconds> Engine::State::ttl(Process& process, st
   return to_duration(code.ttl->evaluate(frame));
 }
 
-void Engine::State::require_type(Process& process, const TypeCode& type, std::uint32_t slots, const Value& value,
-                                 std::string_view before, std::string_view name) {
-  if (!type.declared() || (type.fixed && values::instance_of(*type.fixed, value))) return;
+void Engine::State::require_computed_type(Process& process, const TypeCode& type, std::uint32_t slots, const Value& value,
+                                          std::string_view before, std::string_view name) {
   ReadOnlyView view(*this, process);
   Evaluation evaluation(view, limits.steps_per_firing, limits.call_depth);
   Frame frame{evaluation, std::vector<Value>(slots)};
@@ -291,7 +264,7 @@ void Engine::State::refuse_narrowed(Process& process, std::uint32_t variable) {
     }
     for (const auto& [token, why] : refused) {
       const bool was_full = full(process, place);
-      dead_letter(process, why, code.name, process.places[place].take(token).value, place_of(code.span));
+      dead_letter(process, why, code.name, process.places[place].take(token), place_of(code.span));
       departed(process, place, was_full);
     }
   }

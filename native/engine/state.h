@@ -135,7 +135,22 @@ struct Selection {
   std::string_view mark;         // under what it counts as used; empty for consumed tokens and inhibitors
   std::vector<const Token*> tokens;        // of the place
   std::uint64_t version = 0;     // of what is no token
-  void clear();                  // keeps the memory
+
+  void clear() {                 // keeps the memory
+    owner = nullptr;
+    place = kNone;
+    consumed = false;
+    mark = {};
+    tokens.clear();
+    version = 0;
+  }
+  void consume(Process& of, std::uint32_t from, const Token& token) {
+    clear();
+    owner = &of;
+    place = from;
+    consumed = true;
+    tokens.push_back(&token);
+  }
 };
 struct Match {
   std::vector<values::Value> slots;
@@ -144,9 +159,10 @@ struct Match {
 };
 
 struct TakenToken {
+  TakenToken(Process* of, std::uint32_t from, values::Value&& taken) : owner(of), place(from), value(std::move(taken)) {}
   Process* owner;
   std::uint32_t place;
-  Token token;
+  values::Value value;
 };
 
 // What a body sends, until it ends.
@@ -218,6 +234,7 @@ struct Engine::State {
   [[nodiscard]] values::Value reference(const values::ProcessIdentity& identity) const;
   void look_at(Process& process, std::uint32_t action);            // anything may have changed
   void look_at_arrivals(Process& process, std::uint32_t action);   // nothing but that tokens came
+  void add_candidate(Candidate one);
   void look_at_all(Process& process);
   void arrived(Process& process, std::uint32_t place);
   void departed(Process& process, std::uint32_t place, bool was_full);
@@ -228,9 +245,11 @@ struct Engine::State {
   template <class Reads>
   void doubt_conditions(const Process& process, const Reads& reads);     // those whose dependencies `reads` finds
   void put(Process& process, std::uint32_t place, values::Value value, values::Value from);
+  void schedule_expiry(Process& process, std::uint32_t place);     // of a token that arrives now
   void set_variable(Process& process, std::uint32_t slot, values::Value value);   // a new version when it differs
   void move(Process& process, std::uint32_t region, std::uint32_t state);
   [[nodiscard]] std::size_t capacity(Process& process, std::uint32_t place);   // SIZE_MAX: no bound
+  [[nodiscard]] std::size_t compute_capacity(Process& process, const PlaceCode& code);
   [[nodiscard]] bool full(Process& process, std::uint32_t place) {
     const std::size_t size = process.places[place].size();
     return size != 0 && size >= capacity(process, place);
@@ -238,7 +257,11 @@ struct Engine::State {
   [[nodiscard]] std::optional<std::chrono::milliseconds> ttl(Process& process, std::uint32_t place);
   // Raises EvaluationError that names `before` and `name` ("queue 'x'"), the type and the value found.
   void require_type(Process& process, const TypeCode& type, std::uint32_t slots, const values::Value& value,
-                    std::string_view before, std::string_view name);
+                    std::string_view before, std::string_view name) {
+    if (!type.surely_takes(value)) require_computed_type(process, type, slots, value, before, name);
+  }
+  void require_computed_type(Process& process, const TypeCode& type, std::uint32_t slots, const values::Value& value,
+                             std::string_view before, std::string_view name);
   // fit.cc: without members that the type does not know. Raises EvaluationError when that takes too long.
   [[nodiscard]] values::Value fit(Process& process, const TypeCode& type, std::uint32_t slots, const values::Value& value);
   // A state by the name that another version of the plan may have for it; kNone when there is none.
@@ -276,7 +299,8 @@ struct Engine::State {
   void run(std::uint64_t max_firings);         // until nothing is enabled
   bool fire_next();
   bool clock_goes_on();
-  bool is_enabled(const Candidate& one);
+  bool is_enabled(Candidate one);
+  bool search_and_note(Process& process, std::uint32_t action);
   void resume_behind(bool fired);
   // Is an action enabled that comes before this one? Leaves this one's match in place when there is none.
   bool gives_way(Process& process, std::uint32_t action) {
@@ -303,6 +327,7 @@ struct Engine::State {
   void take(const Posted& input);
   void take(const Ordered& input);
   void take(const Tick& input);
+  void pass_time(Instant to);
   void look_at_clock();          // it shows another time
   [[nodiscard]] bool clock_is_read() const;
   [[nodiscard]] Status hears(const Ordered& input);
@@ -310,7 +335,10 @@ struct Engine::State {
   void hold(const Message& message);
   bool deliver_held();           // true when at least one no longer waits
   void refuse(const Message& message, const std::string& why);
-  void publish();
+  void publish() {
+    if (orchestrating) publish_news();
+  }
+  void publish_news();
   void send_message(Message message);
 
   // ---- snapshot.cc
@@ -362,8 +390,9 @@ struct Search {
   Place guard_place;
 };
 [[nodiscard]] Search search(Engine::State& state, Process& process, std::uint32_t action);
-// No token at one of its arcs, or none that an earlier search has not tried in vain: it need not be searched.
-[[nodiscard]] bool surely_disabled(const Engine::State& state, Process& process, std::uint32_t action);
+// match_pair.cc: the same for a pair, in the cases that are quick to decide.
+enum class Pairing : std::uint8_t { none, found, unknown };
+[[nodiscard]] Pairing search_pair(Engine::State& state, Process& process, const ActionCode& code, SearchMemory& searched);
 // Would an event with these contents be taken by an action whose earlier arcs match now?
 [[nodiscard]] bool would_take_event(Engine::State& state, Process& process, const values::Value& event);
 
@@ -371,5 +400,58 @@ struct Search {
 [[nodiscard]] bool is_larger(const values::Value& value, std::size_t bytes);
 [[nodiscard]] values::Value ended_value(const Ended& ended);           // what others see of it
 [[nodiscard]] std::string process_name(const Process& process);       // galera::host[title], by the plan it was made with
+
+// ---- Inline, because every token passes through them.
+
+// No token at one of its arcs, or none that an earlier search has not tried in vain: it need not be searched.
+[[nodiscard]] inline bool surely_disabled(const Engine::State& state, Process& process, std::uint32_t action) {
+  const ActionCode& code = process.code->actions[action];
+  if (!code.incremental) return false;
+  SearchMemory& searched = process.actions[action].searched;
+  std::uint64_t newest = 0;
+  for (const TokenArc& arc : code.token_arcs) {
+    const TokenList& tokens = process.places[arc.place];
+    if (tokens.empty()) {
+      searched = {state.serial, UINT64_MAX};
+      return true;
+    }
+    newest = std::max(newest, tokens.newest());
+  }
+  return searched.floor == UINT64_MAX && newest <= searched.seen;
+}
+
+[[gnu::always_inline]] inline void Engine::State::look_at_arrivals(Process& process, std::uint32_t action) {
+  ActionState& memory = process.actions[action];
+  if (process.ended || memory.candidate || surely_disabled(*this, process, action)) return;
+  memory.candidate = true;
+  add_candidate({memory.last, process.number, action});
+}
+
+inline void Engine::State::arrived(Process& process, std::uint32_t place) {
+  changed = true;
+  const PlaceCode& code = process.code->places[place];
+  for (const std::uint32_t action : process.code->arrival_readers[place]) {
+    if (code.latched) look_at(process, action);
+    else look_at_arrivals(process, action);
+  }
+  if (code.direction == syntax::Direction::output) others_changed();
+}
+
+inline void Engine::State::departed(Process& process, std::uint32_t place, bool was_full) {
+  changed = true;
+  for (const std::uint32_t action : process.code->departure_readers[place]) look_at(process, action);
+  if (was_full) {
+    for (const std::uint32_t action : process.code->room_readers[place]) look_at(process, action);
+  }
+  const syntax::Direction direction = process.code->places[place].direction;
+  if (direction == syntax::Direction::output || (was_full && direction == syntax::Direction::input)) others_changed();
+}
+
+inline std::size_t Engine::State::capacity(Process& process, std::uint32_t place) {
+  const PlaceCode& code = process.code->places[place];
+  if (code.latched) return SIZE_MAX;
+  if (!code.capacity) return limits.capacity;
+  return code.fixed_capacity ? *code.fixed_capacity : compute_capacity(process, code);
+}
 
 }  // namespace plan::engine

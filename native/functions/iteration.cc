@@ -85,6 +85,8 @@ Value filter(Context& context, Arguments arguments, Block* block) {
     });
   };
   if (arguments[0].is(Kind::hash)) {
+    constexpr std::size_t kFew = 8;
+    kept.reserve(std::min(arguments[0].as_hash().size(), kFew));
     work();
     return kept.build();
   }

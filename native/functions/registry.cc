@@ -56,14 +56,16 @@ bool accepts(const Function& function, const Block& block) {
 }  // namespace
 
 values::Value call(const Function& function, Context& context, std::span<const values::Value> arguments, Block* block) {
-  const std::string name = "'" + std::string(function.name) + "'";
+  const auto mismatch = [&](const std::string& what) {
+    return values::EvaluationError("ARGUMENT_MISMATCH", "'" + std::string(function.name) + "' " + what);
+  };
   if (arguments.size() < function.min_arguments || arguments.size() > function.max_arguments) {
-    throw values::EvaluationError("ARGUMENT_MISMATCH", name + " expects " + arity_text(function) + ", got " + std::to_string(arguments.size()));
+    throw mismatch("expects " + arity_text(function) + ", got " + std::to_string(arguments.size()));
   }
-  if (block == nullptr && function.block == BlockUse::required) throw values::EvaluationError("ARGUMENT_MISMATCH", name + " expects a block");
-  if (block != nullptr && function.block == BlockUse::none) throw values::EvaluationError("ARGUMENT_MISMATCH", name + " does not expect a block");
+  if (block == nullptr && function.block == BlockUse::required) throw mismatch("expects a block");
+  if (block != nullptr && function.block == BlockUse::none) throw mismatch("does not expect a block");
   if (block != nullptr && !accepts(function, *block)) {
-    throw values::EvaluationError("ARGUMENT_MISMATCH", name + " expects another number of block parameters: " + std::string(function.signature));
+    throw mismatch("expects another number of block parameters: " + std::string(function.signature));
   }
   return function.native(context, arguments, block);
 }

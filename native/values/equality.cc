@@ -45,6 +45,7 @@ bool equal_inside(const Value& a, const Value& b);
 bool hashes_equal(const HashObject& a, const HashObject& b) {
   if (a.size() != b.size()) return false;
   for (const HashEntry& entry : a.entries) {
+    Work::spend(1);
     const Value* other = b.find(entry.key);
     if (!(other == nullptr ? entry.value.is_undef() : equal_inside(entry.value, *other))) return false;
   }
@@ -63,7 +64,7 @@ bool hashes_same(const HashObject& a, const HashObject& b) {
 bool strings_same(std::string_view a, std::string_view b) {
   if (a.size() != b.size()) return false;
   Work::spend(a.size() / kBytesOfAUnit);
-  return a == b;
+  return same_text(a, b);
 }
 
 bool resources_same(const ResourceObject& a, const ResourceObject& b) {
@@ -71,13 +72,6 @@ bool resources_same(const ResourceObject& a, const ResourceObject& b) {
 }
 
 std::size_t mix(std::size_t seed, std::size_t hash) { return (seed ^ hash) * 0x9E3779B97F4A7C15ULL + (seed >> 29); }
-
-std::size_t spread(std::uint64_t bits) {
-  bits ^= bits >> 33;
-  bits *= 0xFF51AFD7ED558CCDULL;
-  bits ^= bits >> 33;
-  return bits;
-}
 
 std::size_t hash_of_hash(const HashObject& hash) {
   std::size_t sum = hash.size();   // the order of entries does not count
@@ -100,7 +94,7 @@ bool equal_inside(const Value& a, const Value& b) {
   if (is_time(b) && is_number(a)) return equal_inside(b, a);
   if (a.kind() != b.kind()) return false;
   switch (a.kind()) {
-    case Kind::string: return types::equal_ignoring_case(a.as_string(), b.as_string());
+    case Kind::string: return same_text(a.as_string(), b.as_string()) || types::equal_ignoring_case(a.as_string(), b.as_string());
     case Kind::array: return arrays_equal(a, b, equal_inside);
     case Kind::hash: return hashes_equal(a.as_hash(), b.as_hash());
     case Kind::undef: case Kind::default_: case Kind::boolean: case Kind::integer: case Kind::floating:
@@ -115,7 +109,7 @@ bool equal_inside(const Value& a, const Value& b) {
 
 }  // namespace
 
-std::size_t hash_of_string(std::string_view text) {
+std::size_t hash_of_long_string(std::string_view text) {
   Work::spend(text.size() / kBytesOfAUnit);
   return std::hash<std::string_view>{}(text);
 }

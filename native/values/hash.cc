@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/work.h"
 #include "values/objects.h"
 #include "values/value.h"
 
@@ -28,82 +29,83 @@ void rebuild(HashObject& hash) {
   for (std::size_t i = 0; i < hash.entries.size(); ++i) put(hash.index, hash_of(hash.entries[i].key), static_cast<std::uint32_t>(i));
 }
 
-template <class Matches>
-const HashEntry* look_up(const HashObject& hash, std::size_t code, const Matches& matches) {
-  const std::size_t mask = hash.index.size() - 1;
-  for (std::size_t slot = code & mask; hash.index[slot] != 0; slot = (slot + 1) & mask) {
-    const HashEntry& entry = hash.entries[hash.index[slot] - 1];
-    if (matches(entry.key)) return &entry;
+// `code` gives the key's hash_of(), which only an index needs.
+template <class Code, class Matches>
+const Value* look_up(const HashObject& hash, const Code& code, const Matches& matches) {
+  if (hash.index.empty()) {
+    for (const HashEntry& entry : hash.entries) {
+      if (matches(entry.key)) return &entry.value;
+    }
+    return nullptr;
   }
-  return nullptr;
-}
-
-const HashEntry* entry_of(const HashObject& hash, const Value& key) {
-  const auto matches = [&](const Value& other) { return same(other, key); };
-  if (!hash.index.empty()) return look_up(hash, hash_of(key), matches);
-  for (const HashEntry& entry : hash.entries) {
-    if (matches(entry.key)) return &entry;
+  const std::size_t mask = hash.index.size() - 1;
+  for (std::size_t slot = code() & mask; hash.index[slot] != 0; slot = (slot + 1) & mask) {
+    const HashEntry& entry = hash.entries[hash.index[slot] - 1];
+    if (matches(entry.key)) return &entry.value;
   }
   return nullptr;
 }
 
 }  // namespace
 
-const Value* HashObject::find(const Value& key) const {
-  const HashEntry* entry = entry_of(*this, key);
-  return entry == nullptr ? nullptr : &entry->value;
+// Long keys count as work, as all other values do.
+const Value* HashObject::find_any(const Value& key) const {
+  constexpr std::size_t kLongKey = 256;
+  if (key.is(Kind::string) && string_of(key).size < kLongKey) return find_text(string_of(key).text(), string_of(key).tag);
+  return look_up(*this, [&] { return hash_of(key); }, [&](const Value& other) { return same(other, key); });
 }
 
-const Value* HashObject::find(std::string_view key) const {
-  const auto matches = [&](const Value& other) { return other.is(Kind::string) && same_text(other.as_string(), key); };
-  if (!index.empty()) {
-    const HashEntry* entry = look_up(*this, hash_of_string(key), matches);
-    return entry == nullptr ? nullptr : &entry->value;
-  }
-  for (const HashEntry& entry : entries) {
-    if (matches(entry.key)) return &entry.value;
-  }
-  return nullptr;
+const Value* HashObject::find(std::string_view key) const { return find_text(key, tag_of(key)); }
+
+const Value* HashObject::find_text(std::string_view key, std::uint64_t tag) const {
+  return look_up(*this, [&] { return hash_of_string(key, tag); }, [&](const Value& other) {
+    if (has_tag(other, tag) && (key.size() <= kExactTag || same_text(string_of(other).text(), key))) return true;
+    if (!index.empty()) Work::spend(1);      // many keys may have one code
+    return false;
+  });
 }
 
-HashBuilder::HashBuilder() : hash_(new HashObject) {}
-
-HashBuilder::HashBuilder(const HashObject& start) : hash_(new HashObject) {
-  hash_->entries = start.entries;
-  hash_->index = start.index;
+HashBuilder::HashBuilder(const HashObject& start) {
+  hash_.entries = start.entries;
+  hash_.index = start.index;
 }
 
-HashBuilder::~HashBuilder() { delete hash_; }
+HashBuilder::~HashBuilder() = default;
 
 HashBuilder& HashBuilder::set(Value key, Value value) {
-  if (const HashEntry* entry = entry_of(*hash_, key)) {
-    const_cast<HashEntry*>(entry)->value = std::move(value);
+  Work::spend(1);
+  if (const Value* known = hash_.find(key)) {
+    *const_cast<Value*>(known) = std::move(value);
     return *this;
   }
-  hash_->entries.push_back({std::move(key), std::move(value)});
-  const bool crowded = hash_->index.size() < hash_->entries.size() * 2;
-  if (hash_->entries.size() > kUnindexed && crowded) {
-    rebuild(*hash_);
-  } else if (!hash_->index.empty()) {
-    put(hash_->index, hash_of(hash_->entries.back().key), static_cast<std::uint32_t>(hash_->entries.size() - 1));
+  hash_.entries.push_back({std::move(key), std::move(value)});
+  const bool crowded = hash_.index.size() < hash_.entries.size() * 2;
+  if (hash_.entries.size() > kUnindexed && crowded) {
+    rebuild(hash_);
+  } else if (!hash_.index.empty()) {
+    put(hash_.index, hash_of(hash_.entries.back().key), static_cast<std::uint32_t>(hash_.entries.size() - 1));
   }
   return *this;
 }
 
 bool HashBuilder::remove(const Value& key) {
-  const HashEntry* entry = entry_of(*hash_, key);
-  if (entry == nullptr) return false;
-  hash_->entries.erase(hash_->entries.begin() + (entry - hash_->entries.data()));
-  rebuild(*hash_);
+  Work::spend(1);
+  const Value* known = hash_.find(key);
+  if (known == nullptr) return false;
+  hash_.entries.erase(std::find_if(hash_.entries.begin(), hash_.entries.end(), [&](const HashEntry& entry) { return &entry.value == known; }));
+  rebuild(hash_);
   return true;
 }
 
 Value HashBuilder::build() {
   std::uint32_t deepest = 0;
-  for (const HashEntry& entry : hash_->entries) deepest = std::max({deepest, depth_of(entry.key), depth_of(entry.value)});
-  hash_->depth = depth_around(deepest);
-  auto* empty = new HashObject;
-  return {Kind::hash, std::exchange(hash_, empty)};
+  for (const HashEntry& entry : hash_.entries) deepest = std::max({deepest, depth_of(entry.key), depth_of(entry.value)});
+  const std::uint32_t depth = depth_around(deepest);
+  auto* hash = new HashObject;
+  hash->depth = depth;
+  hash->entries.swap(hash_.entries);
+  hash->index.swap(hash_.index);
+  return {Kind::hash, hash};
 }
 
 }  // namespace plan::values

@@ -28,10 +28,11 @@ bool is_integer(const Type& type, const Value& value) {
 
 bool is_of_kind(const Type& type, const Value& value, const Asking* asking);
 
-// Numbers are asked about more than all else: each time that a plan counts something.
+// The types of most variables and members of Structs are checked without a call.
 inline bool is_instance(const Type& type, const Value& value, const Asking* asking) {
   Work::spend(1);
-  return type.kind == TypeKind::integer ? is_integer(type, value) : is_of_kind(type, value, asking);
+  if (type.kind == TypeKind::integer) return is_integer(type, value);
+  return (type.kind == TypeKind::optional && value.is_undef()) || is_of_kind(type, value, asking);
 }
 
 bool in_range(std::size_t size, std::int64_t min, std::int64_t max) {

@@ -21,6 +21,7 @@ StringObject* new_string(std::string_view text) {
   void* memory = ::operator new(sizeof(StringObject) + text.size());
   auto* object = new (memory) StringObject;
   object->size = text.size();
+  object->tag = tag_of(text);
   if (!text.empty()) std::memcpy(static_cast<char*>(memory) + sizeof(StringObject), text.data(), text.size());
   return object;
 }
@@ -164,11 +165,6 @@ Value Value::resource(std::string type, std::string title, Value parameters) {
 double Value::as_float() const {
   PLAN_ASSERT(kind_ == Kind::floating);
   return floating_;
-}
-
-std::span<const Value> Value::as_array() const {
-  PLAN_ASSERT(kind_ == Kind::array);
-  return payload<ArrayObject>(object_).items;
 }
 
 const std::string& Value::as_regexp() const {

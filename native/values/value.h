@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "base/assert.h"
+#include "base/short_text.h"
 #include "types/type.h"
 
 namespace plan::values {
@@ -95,7 +96,7 @@ class Value {
   [[nodiscard]] bool is(Kind kind) const noexcept { return kind_ == kind; }
   [[nodiscard]] bool is_undef() const noexcept { return kind_ == Kind::undef; }
   // Puppet's truth: undef and false are false, all else is true.
-  [[nodiscard]] bool truthy() const noexcept { return kind_ == Kind::boolean ? boolean_ : kind_ != Kind::undef; }
+  [[nodiscard]] bool truthy() const noexcept { return kind_ == Kind::boolean ? integer_ != 0 : kind_ != Kind::undef; }
 
   // Each asserts the kind.
   [[nodiscard]] bool as_boolean() const;
@@ -117,6 +118,7 @@ class Value {
 
  private:
   friend class HashBuilder;
+  friend struct HashObject;
   Value(Kind kind, Object* object) noexcept : kind_(kind), object_(object) { ++object->references; }
   [[nodiscard]] bool has_object() const noexcept { return kind_ >= Kind::string; }
   void release() noexcept;
@@ -124,8 +126,7 @@ class Value {
   friend std::uint32_t depth_of(const Value& value) noexcept;
   Kind kind_;
   union {
-    bool boolean_;
-    std::int64_t integer_;
+    std::int64_t integer_;       // also a Boolean: a copy reads all eight bytes, and would wait for a write of one
     double floating_;
     Object* object_;
   };
@@ -160,13 +161,19 @@ inline std::uint32_t depth_of(const Value& value) noexcept { return value.has_ob
 // The text follows the object in the same piece of memory.
 struct StringObject : Object {
   std::size_t size = 0;
+  std::uint64_t tag = 0;        // tag_of() the text
   [[nodiscard]] const char* data() const { return reinterpret_cast<const char*>(this + 1); }
+  [[nodiscard]] std::string_view text() const { return {data(), size}; }
+};
+
+struct ArrayObject : Object {
+  std::vector<Value> items;
 };
 
 inline Value Value::boolean(bool boolean) noexcept {
   Value value;
   value.kind_ = Kind::boolean;
-  value.boolean_ = boolean;
+  value.integer_ = boolean ? 1 : 0;
   return value;
 }
 
@@ -179,7 +186,7 @@ inline Value Value::integer(std::int64_t integer) noexcept {
 
 inline bool Value::as_boolean() const {
   PLAN_ASSERT(kind_ == Kind::boolean);
-  return boolean_;
+  return integer_ != 0;
 }
 
 inline std::int64_t Value::as_integer() const {
@@ -189,8 +196,12 @@ inline std::int64_t Value::as_integer() const {
 
 inline std::string_view Value::as_string() const {
   PLAN_ASSERT(kind_ == Kind::string);
-  const auto& object = *static_cast<const StringObject*>(object_);
-  return {object.data(), object.size};
+  return static_cast<const StringObject*>(object_)->text();
+}
+
+inline std::span<const Value> Value::as_array() const {
+  PLAN_ASSERT(kind_ == Kind::array);
+  return static_cast<const ArrayObject*>(object_)->items;
 }
 
 struct HashEntry {
@@ -205,7 +216,21 @@ struct HashObject : Object {
   [[nodiscard]] const Value* find(const Value& key) const;          // null when absent
   [[nodiscard]] const Value* find(std::string_view key) const;
   [[nodiscard]] std::size_t size() const { return entries.size(); }
+
+ private:
+  [[nodiscard]] static const StringObject& string_of(const Value& key) { return *static_cast<const StringObject*>(key.object_); }
+  [[nodiscard]] static bool has_tag(const Value& key, std::uint64_t tag) { return key.is(Kind::string) && string_of(key).tag == tag; }
+  [[nodiscard]] const Value* find_any(const Value& key) const;
+  [[nodiscard]] const Value* find_text(std::string_view key, std::uint64_t tag) const;
 };
+
+inline const Value* HashObject::find(const Value& key) const {
+  if (!key.is(Kind::string) || string_of(key).size > kExactTag || !index.empty()) return find_any(key);
+  for (const HashEntry& entry : entries) {
+    if (has_tag(entry.key, string_of(key).tag)) return &entry.value;
+  }
+  return nullptr;
+}
 
 inline const HashObject& Value::as_hash() const {
   PLAN_ASSERT(kind_ == Kind::hash);
@@ -215,20 +240,21 @@ inline const HashObject& Value::as_hash() const {
 // Makes a hash: a later value for a key replaces the earlier one in its place.
 class HashBuilder {
  public:
-  HashBuilder();
+  HashBuilder() = default;
   explicit HashBuilder(const HashObject& start);
   HashBuilder(const HashBuilder&) = delete;
   HashBuilder& operator=(const HashBuilder&) = delete;
   ~HashBuilder();
+  void reserve(std::size_t entries) { hash_.entries.reserve(entries); }
   HashBuilder& set(Value key, Value value);
   HashBuilder& set(std::string_view key, Value value) { return set(Value::string(key), std::move(value)); }
   bool remove(const Value& key);
-  [[nodiscard]] const Value* find(const Value& key) const { return hash_->find(key); }
-  [[nodiscard]] std::size_t size() const { return hash_->size(); }
+  [[nodiscard]] const Value* find(const Value& key) const { return hash_.find(key); }
+  [[nodiscard]] std::size_t size() const { return hash_.size(); }
   [[nodiscard]] Value build();            // the builder is empty afterwards
 
  private:
-  HashObject* hash_;
+  HashObject hash_;
 };
 
 struct ProcessObject : Object {

@@ -1,6 +1,7 @@
 #include "values/written.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 #include "base/duration.h"
@@ -115,6 +116,13 @@ class Reader {
 };
 
 }  // namespace
+
+bool has_written_forms(const Type& type) {
+  constexpr std::array kKinds{TypeKind::timespan, TypeKind::timestamp, TypeKind::semver, TypeKind::semver_range, TypeKind::uri, TypeKind::alias};
+  return std::find(kKinds.begin(), kKinds.end(), type.kind) != kKinds.end() ||
+         std::any_of(type.arguments.begin(), type.arguments.end(), [](const types::TypePtr& one) { return has_written_forms(*one); }) ||
+         std::any_of(type.members.begin(), type.members.end(), [](const types::StructMember& one) { return has_written_forms(*one.type); });
+}
 
 Value from_written(const Type& type, const Value& written) { return Reader().read(type, written); }
 

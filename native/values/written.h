@@ -9,5 +9,7 @@ namespace plan::values {
 // it wants a Timestamp, "2026-03-29T01:30:00" and seconds since 1970 do; texts also become a SemVer, a SemVerRange or a URI.
 // What the type accepts as it stands remains, and so does what cannot be read.
 [[nodiscard]] Value from_written(const types::Type& type, const Value& written);
+// False if from_written() returns every value as it is for this type. Aliases are not followed, and count as true.
+[[nodiscard]] bool has_written_forms(const types::Type& type);
 
 }  // namespace plan::values

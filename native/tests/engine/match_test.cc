@@ -25,6 +25,15 @@ constexpr Course kCourses[] = {
     {"join", R"(
       action j { $x <- a  $y <- b where EQ($x['k'], $y['k'])  [$x, $y] -> out }
     )"},
+    {"pair_with_senders_and_locals", R"(
+      action j {
+        $x from $p <- a
+        $y from $q <- b where EQ($y['n'], $x['n'])
+        if $x['n'] > 4 { $large = true }
+        [$x, $y, $p, $q, $large] -> out
+      }
+      action several { $z <- c  $z -> a  if $z['n'] > 2 { $z -> b }  if $z['n'] > 5 { $z -> a } }
+    )"},
     {"join_and_order", R"(
       action j {
         $x <- a
@@ -157,6 +166,38 @@ TEST(Joins, KeysOfEveryKindFindWhatIsEqual) {
   actor.send("left", R"({"0": "a hash"})");
   EXPECT_EQ(actor.queue("pairs"), R"([[0,"r"],[1,"r"],[2,"r"],[3,"r"],[4,"r"],[5,"r"],[6,"r"],[7,"r"],[8,"r"],[9,"r"]])");
   EXPECT_EQ(actor.queue("right"), R"([["r","none"],"no array"])");
+}
+
+// The index is built while the queue has gaps, outlives an empty queue, and is used again at the same positions.
+TEST(Joins, TheOldestEqualTokenIsTakenAfterGapsAndAnEmptyQueue) {
+  Actor actor(R"(plan t {
+    input Any left
+    input Any right
+    Any $taken = undef
+    action join {
+      $a <- left
+      $b <- right where $a[0] == $b
+      $taken = $a[1] }
+  })");
+  actor.start();
+  std::mt19937 random(1);
+  std::vector<std::pair<unsigned, int>> lying;
+  int number = 0, emptied = 0;
+  for (unsigned round = 1; round <= 60; ++round) {
+    for (auto more = 1 + random() % round; more > 0; --more) {
+      lying.emplace_back(random() % 12, ++number);
+      actor.send("left", "[" + std::to_string(lying.back().first) + ", " + std::to_string(number) + "]");
+    }
+    for (auto fewer = round % 3 == 0 ? lying.size() : random() % lying.size(); fewer > 0; --fewer) {
+      const unsigned key = lying[random() % lying.size()].first;
+      const auto oldest = std::find_if(lying.begin(), lying.end(), [&](const auto& one) { return one.first == key; });
+      actor.send("right", std::to_string(key));
+      ASSERT_EQ(actor.variable("taken"), std::to_string(oldest->second)) << "round " << round;
+      lying.erase(oldest);
+    }
+    emptied += actor.queue("left") == "[]" ? 1 : 0;
+  }
+  EXPECT_EQ(emptied, 20);
 }
 
 // Many tokens come and go: the index forgets what is gone.

@@ -64,6 +64,32 @@ TEST(Hash, FindsAndRemovesAtEverySize) {
   EXPECT_EQ(builder.size(), 0U);
 }
 
+// Keys are compared in different ways, depending on their length.
+TEST(Hash, TellsKeysApartByEachByteAndByLength) {
+  HashBuilder all;
+  std::vector<std::string> keys;
+  for (const std::size_t size : {0U, 1U, 2U, 3U, 4U, 5U, 6U, 7U, 8U, 9U, 15U, 16U, 17U, 33U, 256U}) {
+    const std::string plain(size, '\0');
+    const Value small = HashBuilder().set(plain, Value::undef()).build();
+    keys.push_back(plain);
+    for (std::size_t at = 0; at < size; ++at) {
+      std::string& other = keys.emplace_back(plain);
+      other[at] = '\x81';
+      ASSERT_EQ(small.as_hash().find(other), nullptr) << size << " " << at;
+      ASSERT_EQ(small.as_hash().find(Value::string(other)), nullptr) << size << " " << at;
+      ASSERT_FALSE(same(Value::string(other), Value::string(plain))) << size << " " << at;
+    }
+  }
+  for (const std::string& key : keys) all.set(key, Value::string(key));
+  const Value large = all.build();
+  ASSERT_EQ(large.as_hash().size(), keys.size());
+  for (const std::string& key : keys) {
+    ASSERT_NE(large.as_hash().find(key), nullptr);
+    EXPECT_EQ(large.as_hash().find(key)->as_string(), key);
+    EXPECT_EQ(large.as_hash().find(key), large.as_hash().find(Value::string(key)));
+  }
+}
+
 TEST(Hash, KeysAreExactWhereEqualityIsNot) {
   const Value hash = HashBuilder().set(Value::integer(1), Value::string("int")).set("a", Value::string("low")).build();
   EXPECT_EQ(hash.as_hash().find(Value::floating(1.0)), nullptr);
