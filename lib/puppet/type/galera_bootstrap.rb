@@ -96,7 +96,8 @@ Puppet::Type.newtype(:galera_bootstrap) do
     desc 'Host names, IPv4 or IPv6 addresses of the other members. The grant is refused if one of them answers on
       Galera\'s port, because all of them should be stopped. It is also refused if an address cannot be checked: its
       name does not resolve, there is no route, or a firewall rejects the connection. An address without any answer
-      counts as switched off. Default: none; their ports are not checked.'
+      counts as switched off. An address that ends in `?` is a guess: only an answer there refuses the grant.
+      Default: none; their ports are not checked.'
     defaultto []
     munge { |value| PuppetX::Galera::Parameters.addresses(value) }
   end

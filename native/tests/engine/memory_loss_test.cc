@@ -66,10 +66,10 @@ TEST_F(MemoryLostTwice, TheOnlyMemberThatReportedMayStartTheClusterAfterItStoppe
 // Power went everywhere, and the orchestrator begins with an empty store: nobody tells it of the cluster but its members.
 class StoreLostInOutage : public OperatorWords {
  protected:
-  StoreLostInOutage() {
+  explicit StoreLostInOutage(std::initializer_list<const char*> returning = {"db1", "db2", "db3"}) {
     cluster = Actor(shipped_bundle("galera::cluster"), "Galera::Cluster[c]", R"({"cluster_size": 3})", "puppet", R"({"memory_lost_at": 7})");
     exchange(cluster.start(), "puppet");
-    for (const char* name : {"db1", "db2", "db3"}) joins_anew(name);
+    for (const char* name : returning) joins_anew(name);
   }
 
   [[nodiscard]] bool waits(const std::string& name) {
@@ -90,6 +90,29 @@ TEST_F(StoreLostInOutage, EachMemberWaitsUntilTheClusterIsStarted) {
   apply_all();
   EXPECT_THAT(bootstrapping(), ElementsAre("db3"));
   for (const char* name : {"db1", "db2"}) EXPECT_TRUE(emitted(name, "Galera_member")) << name;
+}
+
+class AddressLostWithTheStore : public StoreLostInOutage {
+ protected:
+  AddressLostWithTheStore() : StoreLostInOutage({"db1", "db2"}) {}
+};
+
+// It may be Primary on its own.
+TEST_F(AddressLostWithTheStore, AnExcludedMemberIsCheckedByItsName) {
+  for (const char* name : {"db1", "db2"}) comes_back(name, kOne, 100);
+  exclude("db3");
+  apply_all();
+  ASSERT_THAT(bootstrapping(), ElementsAre("db1"));
+  EXPECT_EQ(parameter("db1", "peers"), R"(["10.0.0.2","db3?"])");
+}
+
+TEST_F(AddressLostWithTheStore, TheNameOfAMachineThatIsGoneIsNotChecked) {
+  exclude("db3");
+  EXPECT_THAT(say("gone_machines", "db3"), HasSubstr("is not checked any more"));
+  for (const char* name : {"db1", "db2"}) comes_back(name, kOne, 100);
+  apply_all();
+  ASSERT_THAT(bootstrapping(), ElementsAre("db1"));
+  EXPECT_EQ(parameter("db1", "peers"), R"(["10.0.0.2"])");
 }
 
 // It was excluded, and comes back to empty disks.

@@ -24,12 +24,13 @@ RSpec.describe 'The type galera_bootstrap' do
   after { FileUtils.remove_entry(directory) }
 
   # Returns its status in the report.
-  def bootstrap(*found)
+  def bootstrap(*found, mark: '')
     peers = found.map { 'db3' }
     answers = found.map { |one| PuppetX::Galera::Reach::Answer.new('db3', one, "#{one} there") }
     allow(PuppetX::Galera::Reach).to receive(:ask).with(peers, 4567, patience: 4).and_return(answers)
     @act = Puppet::Type.type(:galera_bootstrap).new(name: 'x', datadir: directory, grant: 'g1', nonce: 'n', watch: 0,
-                                                    boot_id: boot_id, user: Etc.getpwuid.name, peers: peers)
+                                                    boot_id: boot_id, user: Etc.getpwuid.name,
+                                                    peers: peers.map { |peer| peer + mark })
     allow(@act.provider).to receive_messages(state: state, server: server, unit: unit)
     catalog = Puppet::Resource::Catalog.new
     catalog.add_resource(@act)
@@ -50,6 +51,17 @@ RSpec.describe 'The type galera_bootstrap' do
       expect(@act.plan_data).to include('started' => false, 'reason' => reason)
       expect(state.grant_used?('g1')).to be false
     end
+  end
+
+  it 'starts beside guessed addresses that cannot be checked' do
+    bootstrap(:unknown, :no_route, :own, mark: '?')
+    expect(unit).to have_received(:start)
+  end
+
+  it 'is refused if a server answers at a guessed address' do
+    bootstrap(:somebody, mark: '?')
+    expect(unit).not_to have_received(:start)
+    expect(@act.plan_data).to include('started' => false, 'reason' => /\Adb3 answers on port 4567/)
   end
 
   it 'starts a member that has no others' do

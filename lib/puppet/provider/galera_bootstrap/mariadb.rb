@@ -81,10 +81,12 @@ Puppet::Type.type(:galera_bootstrap).provide(:mariadb) do
   end
 
   # Only machines that say that nothing listens, or are as silent as one that is switched off, let a cluster be started.
+  # An address that ends in "?" is a guess, so only an answer counts there.
   def somebody_answers
-    answers = PuppetX::Galera::Reach.ask(resource[:peers], resource[:port], patience: PuppetX::Galera::Reach::PATIENCE)
+    addresses = resource[:peers].map { |peer| peer.delete_suffix('?') }
+    answers = PuppetX::Galera::Reach.ask(addresses, resource[:port], patience: PuppetX::Galera::Reach::PATIENCE)
     there = answers.select(&:somebody?)
-    unknown = answers.reject(&:absent?)
+    unknown = answers.reject(&:absent?).select { |answer| resource[:peers].include?(answer.address) }
     if !there.empty?
       "#{there.map(&:address).join(', ')} answers on port #{resource[:port]}: somebody runs already"
     elsif !unknown.empty?
