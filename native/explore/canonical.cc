@@ -23,6 +23,17 @@ constexpr char kReference = '\x01', kReferenceEnd = '\x02';
 
 std::uint64_t number_of(const json::value& value) { return value.to_number<std::uint64_t>(); }
 
+// As JSON has it. Most texts need no escapes, and so no serializer.
+void quote(std::string_view from, std::string& text) {
+  if (std::any_of(from.begin(), from.end(), [](unsigned char c) { return c < 0x20 || c == '"' || c == '\\'; })) {
+    text += json::serialize(from);
+    return;
+  }
+  text += '"';
+  text += from;
+  text += '"';
+}
+
 class Writer {
  public:
   Writer(const engine::Program& program, const Asked& asked, bool titles_matter, std::int64_t now, std::int64_t oldest)
@@ -173,7 +184,7 @@ class Writer {
       }
       text += '{';
       for (const auto& [key, one] : object) {
-        text += json::serialize(key);
+        quote(key, text);
         value(one, text);
       }
       text += '}';
@@ -181,9 +192,12 @@ class Writer {
       text += '[';
       for (const json::value& one : from.get_array()) value(one, text);
       text += ']';
+    } else if (from.is_string()) {
+      quote(from.get_string(), text);
+      text += ',';
+      numbers_seen_ = numbers_seen_ || names_a_process(from.get_string());
     } else {
-      text += json::serialize(from) + ",";
-      if (from.is_string()) numbers_seen_ = numbers_seen_ || names_a_process(from.get_string());
+      text += from.is_null() ? "null," : json::serialize(from) + ",";
     }
   }
 

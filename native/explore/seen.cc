@@ -27,7 +27,7 @@ Seen::Met Seen::insert(std::string_view text) {
   if (places_[place] == digest) return {numbers_[place], false};
   places_[place] = digest;
   numbers_[place] = size_++;
-  if (std::size_t{size_} * 3 > places_.size() * 2) grow();
+  if (std::size_t{size_} * 8 > places_.size() * 7) grow();
   return {size_ - 1, true};
 }
 

@@ -28,7 +28,7 @@ class Seen {
   [[nodiscard]] std::size_t place_of(const Digest& digest) const;
   void grow();
 
-  std::vector<Digest> places_ = std::vector<Digest>(1024);   // a power of two; never more than two thirds are taken
+  std::vector<Digest> places_ = std::vector<Digest>(1024);   // a power of two; never more than seven eighths are taken
   std::vector<std::uint32_t> numbers_ = std::vector<std::uint32_t>(1024);
   std::uint32_t size_ = 0;
 };

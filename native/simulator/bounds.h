@@ -21,6 +21,7 @@ struct Bounds {
   std::uint8_t breaks = 0;                           // a run ends though something is on its way
   std::uint8_t delays = 0;                           // what takes long is faster than a message
   std::uint8_t surprises = kAny;                     // trouble comes while messages are on their way
+  std::uint8_t pauses = 0;                           // a run waits so long for its server that the plan reacts
   std::uint8_t rows = 1;                             // acknowledged after a change of the component
   std::uint8_t runs = 0;                             // of each member's agent; 0: any number
   // How it begins. 0: with new members; 1: with a cluster that stands; 2: with one that somebody else has formed; 3: with one whose
@@ -29,7 +30,7 @@ struct Bounds {
 
   [[nodiscard]] bool any_trouble() const { return outages > 0 || cuts > 0 || exclusions > 0 || losses > 0 || disks > 0 || forgets > 0 || breaks > 0 || rows > 0; }
   // By their names.
-  [[nodiscard]] std::array<std::pair<std::string_view, std::uint8_t>, 13> all() const;
+  [[nodiscard]] std::array<std::pair<std::string_view, std::uint8_t>, 14> all() const;
   [[nodiscard]] std::uint8_t* find(std::string_view name);
 };
 

@@ -106,7 +106,7 @@ std::optional<Fault> Calm::form(SmallWorld& world) {
 }
 
 std::optional<Fault> Calm::go(WorldState& state) {
-  state.bound({.outages = 0, .surprises = 0, .rows = 0});  // whatever trouble may still come: here it does not
+  state.bound({.outages = 0, .surprises = 0, .pauses = Bounds::kAny, .rows = 0});  // whatever trouble may still come: here it does not
   way_ = {key_of(state)};
   if (good_.contains(way_.front())) return std::nullopt;
   faults_.clear();
@@ -137,6 +137,12 @@ bool Calm::help(WorldState& state) {
     if (does_not_fit && !state.servers.synced(i)) {
       state.servers.make_empty(i);
       return true;
+    }
+  }
+  for (std::uint8_t i = 0; i < state.servers.size(); ++i) {
+    for (const Name node : state.servers.of(i).companions) {
+      const bool named = !node.empty() && messages.find("MEMBER is its UUID in Galera: " + node.text(Thing::node)) != std::string::npos;
+      if (named && world_.exclude_stranger(state, node, faults_)) return true;
     }
   }
   // Members that never come back are excluded before those that have only lost their data.

@@ -19,7 +19,7 @@ namespace {
 constexpr std::string_view kUsage = R"(plan-simulator --explore: every course of events in a small world
 
   plan-simulator --explore [--members N] [--formed 1] [--outages N] [--cuts N] [--exclusions N] [--losses N]
-                 [--disks N] [--forgets N] [--breaks N] [--delays N] [--surprises N] [--rows N] [--runs N] [--minutes N] [--states N] [--save PREFIX] [--compare 1] [--orders 1] [--module DIR]
+                 [--disks N] [--forgets N] [--breaks N] [--delays N] [--surprises N] [--pauses N] [--rows N] [--runs N] [--minutes N] [--states N] [--findings N] [--save PREFIX] [--compare 1] [--orders 1] [--module DIR]
   plan-simulator --explore --replay FILE [--module DIR]
   plan-simulator --explore --mutants FILE [--chance SECONDS] [--minutes N] [--states N] [--module DIR]
 
@@ -35,10 +35,12 @@ constexpr std::string_view kUsage = R"(plan-simulator --explore: every course of
   --breaks N      an agent run ends though messages are on their way (default 0)
   --delays N      something slow, such as the next agent run, is faster than messages that are on their way (default 0)
   --surprises N   so often trouble comes before what was said is heard, and looked at what has changed (default: at any time)
+  --pauses N      so often a run waits for its server until the plan reacts to that (default 0; 255: any number)
   --rows N        rows that are written (default 1)
   --runs N        agent runs of each member (default 0: any number)
   --minutes N     at most so long (default: a day)
   --states N      at most so many
+  --findings N    stop after so many
   --save PREFIX   write the shortest course to each fault into PREFIX1.course, PREFIX2.course …
   --compare 1     say in what the states differ, to make the world smaller
   --orders 1      go through every order of moves, also where one is enough: slower, and finds the same
@@ -51,7 +53,7 @@ Exit code 0 when nothing is wrong (or each mistake was found), 1 when something 
 
 struct Wanted {
   Bounds bounds;
-  std::uint32_t minutes = 60 * 24, states = UINT32_MAX, compare = 0, orders = 0, chance = 0;
+  std::uint32_t minutes = 60 * 24, states = UINT32_MAX, findings = UINT32_MAX, compare = 0, orders = 0, chance = 0;
   std::string module = ".", replay, save, mutants;
 };
 
@@ -70,6 +72,7 @@ bool read_arguments(const std::vector<std::string_view>& given, Wanted& wanted) 
     else if (name == "--mutants") wanted.mutants = value;
     else if (name == "--minutes" ? !read(value, wanted.minutes)
              : name == "--states"  ? !read(value, wanted.states)
+             : name == "--findings" ? !read(value, wanted.findings)
              : name == "--compare" ? !read(value, wanted.compare)
              : name == "--orders"  ? !read(value, wanted.orders)
              : name == "--chance"  ? !read(value, wanted.chance)
@@ -136,7 +139,7 @@ int explore_command(const std::vector<std::string_view>& arguments, const std::f
       out << so_far.states << " states after " << static_cast<long>(seconds()) << " s, " << so_far.findings.size() << " findings\n" << std::flush;
       next = so_far.states * 2;
     }
-    return seconds() < wanted.minutes * 60.0 && so_far.states < wanted.states;
+    return seconds() < wanted.minutes * 60.0 && so_far.states < wanted.states && so_far.findings.size() < wanted.findings;
   }, {wanted.orders > 0, wanted.compare > 0});
   for (std::size_t i = 0; i < all.findings.size(); ++i) {
     out << "\n" << all.findings[i].text;

@@ -1,6 +1,5 @@
 #include "simulator/names.h"
 
-#include <algorithm>
 #include <array>
 
 #include "base/assert.h"
@@ -25,14 +24,19 @@ std::size_t Names::place(Thing thing, std::size_t member, std::size_t number) {
   return (static_cast<std::size_t>(thing) * kMostMembers + member) * kNumbers + number;
 }
 
+void Names::add(std::size_t place) {
+  if (all_.test(place)) return;
+  all_.set(place);
+  in_order_[size_++] = static_cast<std::uint8_t>(place);
+}
+
 void Names::add(Thing thing, Name name) {
-  if (name.empty() || all_.test(place(thing, name.member, name.number))) return;
-  all_.set(place(thing, name.member, name.number));
-  in_order_.emplace_back(thing, name);
+  if (!name.empty()) add(place(thing, name.member, name.number));
 }
 
 void Names::add(const Names& others) {
-  for (const auto& [thing, name] : others.in_order_) add(thing, name);
+  if ((others.all_ & ~all_).none()) return;
+  for (std::size_t i = 0; i < others.size_; ++i) add(others.in_order_[i]);
 }
 
 void Names::add_from(std::string_view text) {
@@ -55,16 +59,18 @@ Name Names::free(Thing thing, std::size_t member) const {
 }
 
 bool Names::touched_by(const Renaming& renaming) const {
-  return std::any_of(in_order_.begin(), in_order_.end(), [&](const auto& one) {
-    return one.first == renaming.thing && one.second.member == renaming.member && renaming.numbers.at(one.second.number) != one.second.number;
-  });
+  for (std::uint8_t number = 0; number < Renaming::kMost; ++number) {
+    if (renaming.numbers[number] != number && all_[place(renaming.thing, renaming.member, number)]) return true;
+  }
+  return false;
 }
 
 Renaming Names::in_order(Thing thing, std::size_t member) const {
   Renaming renaming{thing, static_cast<std::uint8_t>(member)};
   std::uint8_t next = 0;
-  for (const auto& [of, name] : in_order_) {
-    if (of == thing && name.member == member) renaming.numbers.at(name.number) = next++;
+  for (std::size_t i = 0; i < size_; ++i) {
+    const std::size_t number = in_order_[i] % kNumbers;
+    if (in_order_[i] == place(thing, member, number)) renaming.numbers.at(number) = next++;
   }
   for (std::uint8_t number = 0; number < Renaming::kMost; ++number) {      // nobody mentions these
     if (!all_.test(place(thing, member, number))) renaming.numbers.at(number) = next++;

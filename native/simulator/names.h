@@ -9,8 +9,6 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <utility>
-#include <vector>
 
 namespace plan::simulator {
 
@@ -61,8 +59,11 @@ class Names {
  private:
   static constexpr std::size_t kThings = 4;
   static std::size_t place(Thing thing, std::size_t member, std::size_t number);
-  std::bitset<kThings * kMostMembers * kNumbers> all_;
-  std::vector<std::pair<Thing, Name>> in_order_;     // each once
+  static constexpr std::size_t kPlaces = kThings * kMostMembers * kNumbers;
+  void add(std::size_t place);
+  std::bitset<kPlaces> all_;
+  std::array<std::uint8_t, kPlaces> in_order_{};     // the first `size_`: each place once
+  std::uint8_t size_ = 0;
 };
 
 }  // namespace plan::simulator

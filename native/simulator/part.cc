@@ -5,11 +5,11 @@
 #include <map>
 #include <utility>
 
+#include <boost/json/monotonic_resource.hpp>
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
 
 #include "base/assert.h"
-#include "explore/seen.h"
 #include "values/json.h"
 
 namespace plan::simulator {
@@ -19,60 +19,6 @@ namespace json = boost::json;
 
 // A plan that goes round in circles is found soon: no step of a sound one comes near to this.
 constexpr engine::Limits kLimits{.firings_per_instant = 2'000};
-
-// What a plan counts for ever, such as looks in vain, would make ever new states. Plans compare such counts with numbers below
-// twenty, or ask whether they are a multiple of ten.
-void count_in_circles(json::object& variables) {
-  constexpr std::int64_t kMost = 40, kCircle = 20;
-  for (auto& variable : variables) {
-    json::value& value = variable.value().as_object()["value"];
-    if (value.is_int64() && value.get_int64() > kMost) value = value.get_int64() - kCircle;
-  }
-}
-
-// Takes them out.
-std::vector<std::int64_t> take_counts(json::value& snapshot) {
-  std::vector<std::int64_t> counts;
-  for (json::value& process : snapshot.at("processes").as_array()) {
-    if (process.is_null()) continue;
-    for (auto& variable : process.at("variables").as_object()) {
-      json::value& value = variable.value().as_object()["value"];
-      if (value.is_int64()) counts.push_back(std::exchange(value, json::value()).get_int64());
-    }
-  }
-  return counts;
-}
-
-// Without what only counts, or says when: whatever led to a state, it goes on from here in the same way. Of several enabled
-// actions the one that is declared first fires.
-void forget_the_past(json::value& snapshot) {
-  const auto set_now = [](json::value& one, const char* name) { one.as_object()[name] = Part::kNow.time_since_epoch().count(); };
-  snapshot.as_object()["firings"] = 0;
-  json::array files;                                 // of what was wanted, only they are put in place again
-  for (json::value& wanted : snapshot.at("desired").as_array()) {
-    if (wanted.at("type") == "File") files.push_back(std::move(wanted));
-  }
-  snapshot.as_object()["desired"] = std::move(files);
-  for (json::value& process : snapshot.at("processes").as_array()) {
-    if (process.is_null()) continue;
-    json::object& all = process.as_object();
-    all["dead_letters"].emplace_array();
-    for (auto& variable : all["variables"].as_object()) set_now(variable.value(), "since");
-    count_in_circles(all["variables"].as_object());
-    for (auto& region : all["regions"].as_object()) set_now(region.value(), "since");
-    for (auto& queue : all["queues"].as_object()) {
-      for (json::value& token : queue.value().as_array()) set_now(token, "arrived");
-    }
-    for (auto& action : all["actions"].as_object()) {
-      json::object& one = action.value().as_object();
-      one["last"] = 0;
-      one.erase("held_up");
-      if (json::value* conditions = one.if_contains("conditions")) {
-        for (auto& condition : conditions->as_object()) set_now(condition.value(), "since");
-      }
-    }
-  }
-}
 
 }  // namespace
 
@@ -85,7 +31,8 @@ std::uint32_t Part::make(const engine::Setup& setup) {
 }
 
 std::unique_ptr<engine::Engine> Part::engine(const std::string& snapshot, const engine::Setup& setup) const {
-  auto engine = engine::Engine::restore(program_, setup, json::parse(snapshot), kNow, kLimits);
+  json::monotonic_resource memory(4 * snapshot.size());
+  auto engine = engine::Engine::restore(program_, setup, json::parse(snapshot, &memory), kNow, kLimits);
   if (!engine) throw Bug(engine.error().message);
   return std::move(*engine);
 }
@@ -96,29 +43,35 @@ std::string Part::text_of(const json::value& snapshot, const engine::Setup& setu
 
 bool Part::only_counted(std::uint32_t before, std::uint32_t after) const {
   const State &a = of(before), &b = of(after);
-  return a.but_for_counts == b.but_for_counts && a.counts.size() == b.counts.size() &&
-         std::equal(a.counts.begin(), a.counts.end(), b.counts.begin(), [](std::int64_t one, std::int64_t other) { return other == one || other == one + 1; });
+  if (a.counts == Counts() || b.counts == Counts()) return before == after;
+  return a.but_for_counts == b.but_for_counts &&
+         std::equal(a.counts.begin(), a.counts.end(), b.counts.begin(), [](std::int64_t one, std::int64_t other) { return other == one || other == in_circle(one + 1); });
 }
 
-std::uint32_t Part::keep(const engine::Engine& engine, const engine::Setup& setup) {
+std::uint32_t Part::keep(const engine::Engine& engine, const engine::Setup& setup, const State* like) {
   json::value snapshot = engine.snapshot();
-  forget_the_past(snapshot);
-  const auto [known, is_new] = numbers_.try_emplace(text_of(snapshot, setup), static_cast<std::uint32_t>(states_.size()));
-  if (!is_new) return known->second;
+  forget_the_past(snapshot, kNow);
+  const std::string text = text_of(snapshot, setup);
+  const auto [number, is_new] = numbers_.insert(text);
+  if (!is_new) return number;
   auto state = std::make_unique<State>();
   state->snapshot = json::serialize(snapshot);
+  state->snapshot.shrink_to_fit();
   state->counts = take_counts(snapshot);
-  state->but_for_counts = but_for_counts_.try_emplace(text_of(snapshot, setup), static_cast<std::uint32_t>(but_for_counts_.size())).first->second;
+  if (state->counts != Counts()) state->but_for_counts = texts_.insert(text_of(snapshot, setup)).number;
   state->setup = setup;
   state->name = engine.state_name();
-  state->names.add_from(known->first);
+  state->names.add_from(text);
   state->unsynced = engine.unsynced();
-  state->desired = engine.desired();
-  state->waits_for_time = engine.next_wakeup().has_value();
-  state->may_go_on = engine.may_go_on();
+  if (!state->unsynced.empty()) state->batch = texts_.insert(json::serialize(snapshot.at("unsynced").at(0).at("resources"))).number;
+  state->files = engine.desired();
+  std::erase_if(state->files, [](const values::Value& wanted) { return wanted.as_resource().type != "File"; });
+  state->files_number = texts_.insert(json::serialize(snapshot.at("desired"))).number;
+  state->waits_for_time = like ? like->waits_for_time : engine.next_timer().has_value();
+  state->may_go_on = like ? like->may_go_on : engine.may_go_on();
   state->wants_install = engine.wants_event("install_complete");
   states_.push_back(std::move(state));
-  return known->second;
+  return number;
 }
 
 std::vector<std::pair<std::string, std::size_t>> Part::differences() const {
@@ -181,7 +134,7 @@ std::uint32_t Part::renamed(std::uint32_t state, const Renaming& renaming) {
   std::string snapshot = of(state).snapshot;
   renaming.apply(snapshot);
   const engine::Setup setup = of(state).setup;
-  return renamed_.emplace(key, keep(*engine(snapshot, setup), setup)).first->second;
+  return renamed_.emplace(key, keep(*engine(snapshot, setup), setup, &of(state))).first->second;
 }
 
 const Part::Reaction& Part::learn(std::uint32_t state, std::uint64_t input, const Feed& feed) {
@@ -189,8 +142,7 @@ const Part::Reaction& Part::learn(std::uint32_t state, std::uint64_t input, cons
   Reaction reaction;
   std::map<std::string, std::vector<engine::Message>> sent;
   feed(*from, [&](const engine::Input& one) {
-    const bool time_passes = std::holds_alternative<engine::Tick>(one) && from->next_wakeup();
-    engine::Effects effects = from->step(one, time_passes ? *from->next_wakeup() : kNow);
+    engine::Effects effects = from->step(one, std::holds_alternative<engine::Tick>(one) ? from->next_timer().value_or(kNow) : kNow);
     for (engine::Message& message : effects.messages) sent[message.to.certname].push_back(std::move(message));
     for (const engine::DeadLetter& letter : effects.dead_letters) {
       const std::string what = letter.action + ": " + letter.message;

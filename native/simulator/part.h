@@ -13,6 +13,8 @@
 #include "engine/engine.h"
 #include "explore/canonical.h"
 #include "explore/search.h"
+#include "explore/seen.h"
+#include "simulator/essence.h"
 #include "simulator/letters.h"
 #include "simulator/names.h"
 
@@ -27,12 +29,13 @@ class Part {
     std::string name;                                // "born"
     Names names;
     std::vector<engine::Batch> unsynced;
-    std::vector<values::Value> desired;
+    std::vector<values::Value> files;                // that each run puts in place again
+    std::uint32_t batch = 0, files_number = 0;       // the same for the same resources: of the first batch, and the files
     bool waits_for_time = false;
     bool may_go_on = false;                          // what is waited for may still come
     bool wants_install = false;                      // the event install_complete
-    std::uint32_t but_for_counts = 0;                // the same for states that differ in whole numbers alone, which are
-    std::vector<std::int64_t> counts;                // the values of these variables
+    std::uint32_t but_for_counts = 0;                // the same for states that differ in their counts alone
+    Counts counts{};
   };
   struct Reaction {
     std::uint32_t state = 0;
@@ -40,6 +43,7 @@ class Part {
     std::vector<explore::Fault> mishaps;
     std::string refused;                             // why, of an operator's word
   };
+  // A Tick comes when the next timer is due. The engine is read back for each reaction, and sets its timers in its first step.
   using Step = std::function<void(const engine::Input&)>;
   using Feed = std::function<void(engine::Engine&, const Step&)>;
 
@@ -79,14 +83,15 @@ class Part {
   };
   [[nodiscard]] std::unique_ptr<engine::Engine> engine(const std::string& snapshot, const engine::Setup& setup) const;
   const Reaction& learn(std::uint32_t state, std::uint64_t input, const Feed& feed);
-  std::uint32_t keep(const engine::Engine& engine, const engine::Setup& setup);
+  // An engine that was just read back does not know yet what it waits for: `like` is a state that waits for the same.
+  std::uint32_t keep(const engine::Engine& engine, const engine::Setup& setup, const State* like = nullptr);
   [[nodiscard]] std::string text_of(const boost::json::value& snapshot, const engine::Setup& setup) const;
 
   std::shared_ptr<const engine::Program> program_;
   explore::Canon canon_;
   Letters& letters_;
   std::vector<std::unique_ptr<State>> states_;
-  std::unordered_map<std::string, std::uint32_t> numbers_, but_for_counts_;
+  explore::Seen numbers_, texts_;
   std::unordered_map<std::pair<std::uint32_t, std::uint64_t>, Reaction, InputHash> reactions_;
   std::unordered_map<std::pair<std::uint32_t, std::uint64_t>, std::uint32_t, InputHash> renamed_;
   std::unordered_map<std::uint32_t, std::uint32_t> cut_off_;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <bit>
-#include <type_traits>
 
 #include "base/assert.h"
 
@@ -391,26 +390,14 @@ std::int8_t Servers::newest(Members among) const {
 
 // ---------------------------------------------------------------------------------------------- words
 
-void Servers::write(std::string& key) const {
-  const auto put = [&key](auto value) {
-    static_assert(std::has_unique_object_representations_v<decltype(value)>);
-    key.append(reinterpret_cast<const char*>(&value), sizeof value);
-  };
+void Servers::write(Key& key) const {
   for (std::size_t i = 0; i < size_; ++i) {
     const Server& one = all_[i];
-    put(static_cast<std::uint8_t>(one.installed | one.released << 1 | one.gives_up_all << 2 | one.other_rows << 3 | one.up << 4 | one.given_up << 5));
-    put(one.phase);
-    put(one.history);
-    put(one.seqno);
-    put(one.own_seqno);
-    put(one.peers);
-    put(one.last_view);
-    put(one.config);
-    put(one.grant);
-    for (const Name name : {one.disk, one.synced_as, one.node, one.started_by, one.boot}) put(name);
-    for (const Name name : one.companions) put(name);
+    key.put(static_cast<std::uint8_t>(one.installed | one.released << 1 | one.gives_up_all << 2 | one.other_rows << 3 | one.up << 4 | one.given_up << 5),
+            one.phase, one.history, one.seqno, one.own_seqno, one.peers, one.last_view, one.config, one.grant,
+            one.disk, one.synced_as, one.node, one.started_by, one.boot, one.companions);
   }
-  for (const auto number : {view_, births_, given_up_, static_cast<std::uint8_t>(acknowledged_), static_cast<std::uint8_t>(wrote_ | known_ << 1U)}) put(number);
+  key.put(view_, births_, given_up_, acknowledged_, wrote_, known_);
 }
 
 std::string Servers::describe(std::size_t i) const {

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 
+#include "simulator/key.h"
 #include "simulator/names.h"
 #include "values/value.h"
 
@@ -98,11 +99,12 @@ class Servers {
   [[nodiscard]] bool anybody_else_runs(std::size_t i, Members among) const;
   // What must never happen, and has; null: nothing.
   const char* take_wrong() { return std::exchange(wrong_, nullptr); }
-  void write(std::string& key) const;                // all that makes a difference
+  void write(Key& key) const;                        // all that makes a difference
   [[nodiscard]] std::string describe(std::size_t i) const;
 
   static bool has(Members members, std::size_t i) { return (members >> i & 1U) != 0; }
   static Members only(std::size_t i) { return static_cast<Members>(1U << i); }
+  static std::string certname(std::size_t i) { return "db" + std::to_string(i + 1) + ".example.com"; }
   static std::string address(std::size_t i) { return "10.99.0." + std::to_string(11 + i); }
 
  private:

@@ -10,12 +10,14 @@ using values::Value;
 
 std::vector<Move> SmallWorld::moves(const WorldState& state) const {
   std::vector<Move> all;
+  constexpr std::size_t kUsual = 16;
+  all.reserve(kUsual);
   bool may_wait = false;
   for (std::uint8_t i = 0; i < bounds_.members; ++i) {
     add_moves_of(state, i, all);
     may_wait = may_wait || waits(state, i);
   }
-  if (may_wait) all.push_back({Move::Kind::wait});
+  if (may_wait && state.left.pauses > 0) all.push_back({Move::Kind::wait});
   if (state.servers.may_catch_up()) all.push_back({Move::Kind::catch_up});
   add_trouble(state, all);
   if (state.left.delays > 0 && state.left.surprises > 0) return all;

@@ -1,12 +1,8 @@
 #include "simulator/small_world.h"
 
 #include <algorithm>
-#include <type_traits>
-
-#include <boost/json/serialize.hpp>
 
 #include "base/assert.h"
-#include "values/json.h"
 
 namespace plan::simulator {
 namespace {
@@ -17,25 +13,18 @@ using values::Value;
 
 constexpr std::string_view kOrchestrator = "puppet.example.com";
 
-std::string certname(std::size_t i) { return "db" + std::to_string(i + 1) + ".example.com"; }
-
-std::string text_of(const Value& parameters, std::string_view name) {
-  const Value* value = parameters.is(values::Kind::hash) ? parameters.as_hash().find(name) : nullptr;
-  return value == nullptr ? std::string() : values::to_string(*value);
-}
-
 engine::Setup setup_of_member(std::size_t i) {
   engine::Setup setup;
   setup.plan = "galera::host";
-  setup.identity = {certname(i), "Galera::Host[cluster_member]"};
+  setup.identity = {Servers::certname(i), "Galera::Host[cluster_member]"};
   setup.title = "cluster_member";
-  setup.parameters = HashBuilder().set("cluster", Value::string("cluster_1")).set("host", Value::string(certname(i)))
+  setup.parameters = HashBuilder().set("cluster", Value::string("cluster_1")).set("host", Value::string(Servers::certname(i)))
                          .set("address", Value::string(Servers::address(i))).build();
   return setup;
 }
 
 // What a process can be told, and of what that depends.
-enum class Input : std::uint8_t { begin_run, hear, synced, wait, end_run, exclude, start_with, adopt };
+enum class Input : std::uint8_t { begin_run, hear, synced, wait, end_run, exclude, exclude_stranger, start_with, adopt };
 std::uint64_t input(Input kind, std::uint32_t detail = 0) { return static_cast<std::uint64_t>(kind) << 32U | detail; }
 std::uint32_t number(Name name) { return static_cast<std::uint32_t>(name.member << 8U | name.number); }
 
@@ -174,7 +163,10 @@ void SmallWorld::pass_second(WorldState& state, std::vector<Fault>& faults) {
   const WorldState before = state;
   for (std::size_t i = 0; i < bounds_.members; ++i) {
     if (!waits(before, i)) continue;
-    const Part::Reaction& reaction = members_[i]->react(state.members.at(i).process, input(Input::wait), [](engine::Engine&, const Part::Step& step) { step(engine::Tick{}); });
+    const Part::Reaction& reaction = members_[i]->react(state.members.at(i).process, input(Input::wait), [](engine::Engine&, const Part::Step& step) {
+      step(engine::Tick{});                          // sets the timers
+      step(engine::Tick{});
+    });
     take(state, i, reaction, faults);
   }
 }
@@ -183,9 +175,9 @@ void SmallWorld::pass_second(WorldState& state, std::vector<Fault>& faults) {
 // else might happen in the middle of them can as well happen before the first one: plans ask for a count that is reached, and
 // then it is reached after as many seconds more.
 void SmallWorld::pass_time(WorldState& state, std::vector<Fault>& faults) {
-  constexpr int kSeconds = 64, kMoves = 32;          // of which each takes less than a second
+  constexpr int kMoves = 32;                         // of which each takes less than a second
   WorldState now = state;
-  for (int second = 0; second < kSeconds; ++second) {
+  for (int second = 0; second <= kCountCircle; ++second) {
     WorldState next = now;
     pass_second(next, faults);
     const WorldState after_second = next;
@@ -197,6 +189,7 @@ void SmallWorld::pass_time(WorldState& state, std::vector<Fault>& faults) {
     }
     if (!only_counted(now, next)) {
       state = after_second;
+      if (state.left.pauses < Bounds::kAny) --state.left.pauses;
       return;
     }
     now = std::move(next);
@@ -218,13 +211,21 @@ bool SmallWorld::order(WorldState& state, const char* input_name, std::size_t i,
   const bool excludes = std::string_view(input_name) == "exclusions";
   const Part::Reaction& reaction = cluster_.react(state.cluster, input(excludes ? Input::exclude : Input::start_with, static_cast<std::uint32_t>(i)),
                                                   [&](engine::Engine&, const Part::Step& step) {
-    step(engine::Ordered{input_name, Value::string(certname(i)), "operator"});
+    step(engine::Ordered{input_name, Value::string(Servers::certname(i)), "operator"});
   });
   take(state, reaction, faults);
   if (!reaction.refused.empty()) return false;
   if (excludes) state.servers.give_up(i);
   else state.servers.accept_loss_for(i);
   return true;
+}
+
+bool SmallWorld::exclude_stranger(WorldState& state, Name node, std::vector<Fault>& faults) {
+  const Part::Reaction& reaction = cluster_.react(state.cluster, input(Input::exclude_stranger, number(node)), [&](engine::Engine&, const Part::Step& step) {
+    step(engine::Ordered{"exclusions", Value::string(node.text(Thing::node)), "operator"});
+  });
+  take(state, reaction, faults);
+  return reaction.refused.empty();
 }
 
 void SmallWorld::declare_adopted(WorldState& state, std::vector<Fault>& faults) {
@@ -244,8 +245,9 @@ void SmallWorld::begin_run(WorldState& state, std::size_t i, std::vector<Fault>&
   one.run = free(state, Thing::run, i);
   if (one.process == Member::kNone) one.process = members_[i]->make(setups_[i]);
   state.servers.of(i).installed = true;
-  configure(state, i);
-  one.posted = members_[i]->of(one.process).wants_install;
+  const Part::State& process = members_[i]->of(one.process);
+  providers_.apply(state.servers, process.files, process.files_number, {i});
+  one.posted = process.wants_install;
   do_catalog(state, i, faults);
 }
 
@@ -271,34 +273,14 @@ void SmallWorld::start_over(WorldState& state, std::size_t i, std::vector<Fault>
   do_catalog(state, i, faults);
 }
 
-// A run puts the files in place again that an earlier one got from the plan.
-void SmallWorld::configure(WorldState& state, std::size_t i) {
-  for (const Value& wanted : members_[i]->of(state.members.at(i).process).desired) {
-    if (wanted.as_resource().type == "File") static_cast<void>(apply_one(state, i, wanted.as_resource(), false));
-  }
-}
-
 // `told`: the process hears what came of it.
 void SmallWorld::apply(WorldState& state, std::size_t i, bool told, bool dies, std::vector<Fault>& faults) {
-  Member& one = state.members.at(i);
-  const engine::Batch& batch = members_[i]->of(one.process).unsynced.front();
-  std::vector<engine::ResourceResult> results;
-  std::string text;
-  for (const Value& wanted : batch.resources) {
-    const values::ResourceObject& resource = wanted.as_resource();
-    Servers::Result result = apply_one(state, i, resource, dies);
-    text += boost::json::serialize(values::to_json(result.data)) + (result.changed ? "+" : "-") + result.failure;
-    engine::ResourceResult found;
-    found.reference = resource.type + "[" + resource.title + "]";
-    found.changed = result.changed;
-    found.failed = !result.failure.empty();
-    if (found.failed) found.messages = {std::move(result.failure)};
-    found.data = std::move(result.data);
-    results.push_back(std::move(found));
-  }
+  const Member& one = state.members.at(i);
+  const Part::State& process = members_[i]->of(one.process);
+  const std::uint32_t results = providers_.apply(state.servers, process.unsynced.front().resources, process.batch, {i, one.run, free(state, Thing::node, i), dies});
   if (!told) return;
-  take(state, i, members_[i]->react(one.process, input(Input::synced, number_of(text)), [&](engine::Engine& engine, const Part::Step& step) {
-    step(engine::BatchSynced{engine.unsynced().front().id, results});
+  take(state, i, members_[i]->react(one.process, input(Input::synced, results), [&](engine::Engine& engine, const Part::Step& step) {
+    step(engine::BatchSynced{engine.unsynced().front().id, providers_.results(results)});
   }), faults);
 }
 
@@ -312,45 +294,10 @@ bool SmallWorld::applies_alone(const WorldState& state, std::size_t i) const {
   });
 }
 
-Servers::Result SmallWorld::apply_one(WorldState& state, std::size_t i, const values::ResourceObject& resource, bool dies) {
-  const auto text = [&resource](std::string_view name) { return text_of(resource.parameters, name); };
-  const Name run = state.members.at(i).run;
-  if (resource.type == "File") {
-    const std::string content = text("content");
-    return {{}, state.servers.configure(i, number_of(content), members_in(content))};
-  }
-  if (resource.type == "Galera_certificate") return {};
-  if (resource.type == "Galera_observe") {
-    const bool held = text("hold") == "true" && state.servers.hold(i);
-    return {state.servers.observe(i, run), held};
-  }
-  if (resource.type == "Galera_bootstrap") {
-    const std::string grant = text("grant");
-    return state.servers.bootstrap(i, {number_of(grant), grant, text("boot_id"), run, text("nonce") == run.text(Thing::run),
-                                       text("new_history") == "true", members_in(text("peers"))}, free(state, Thing::node, i), dies);
-  }
-  if (resource.type == "Galera_member") {
-    return state.servers.join(i, text("restart") == "true", text("full_transfer") == "true", free(state, Thing::node, i));
-  }
-  throw Bug("the small world knows no resource type " + resource.type);
-}
-
-Members SmallWorld::members_in(const std::string& text) const {
-  Members found = 0;
-  for (std::size_t i = 0; i < bounds_.members; ++i) {
-    const bool own = text.find("wsrep_node_address       = " + Servers::address(i)) != std::string::npos;
-    const std::size_t first = text.find(Servers::address(i));
-    const bool once = first == std::string::npos || text.find(Servers::address(i), first + 1) == std::string::npos;
-    if (first != std::string::npos && !(own && once)) found |= Servers::only(i);
-  }
-  return found;
-}
-
 // ---------------------------------------------------------------------------------------------- messages
 
 void SmallWorld::tell_cluster(WorldState& state, std::size_t i, std::vector<Fault>& faults) {
   Member& one = state.members.at(i);
-  if (!one.known) one.heard = 0;                     // what was for the process before this one
   one.known = one.was_known = true;
   one.excluded = false;
   const Letter letter = letters_.first(one.told);
@@ -378,7 +325,8 @@ void SmallWorld::take(WorldState& state, const Part::Reaction& reaction, std::ve
   state.cluster = reaction.state;
   for (const auto& [receiver, letter] : reaction.sent) {
     for (std::size_t i = 0; i < bounds_.members; ++i) {
-      if (receiver == certname(i)) state.members.at(i).heard = letters_.with(state.members.at(i).heard, letter);
+      Member& one = state.members.at(i);             // one that is not known would discard what is meant for its former process
+      if (one.known && receiver == setups_[i].identity.certname) one.heard = letters_.with(one.heard, letter);
     }
   }
   add(faults, reaction.mishaps);
@@ -417,28 +365,16 @@ void SmallWorld::rename(WorldState& state, Thing thing, std::size_t i) {
   }
 }
 
-std::uint32_t SmallWorld::number_of(const std::string& text) {
-  return texts_.try_emplace(text, static_cast<std::uint32_t>(texts_.size() + 1)).first->second;
-}
-
 std::string SmallWorld::key(const WorldState& state) {
-  std::string key;
+  Key key;
   state.servers.write(key);
-  const auto put = [&key](auto value) {
-    static_assert(std::has_unique_object_representations_v<decltype(value)>);
-    key.append(reinterpret_cast<const char*>(&value), sizeof value);
-  };
-  put(state.cluster);
-  put(state.epoch);
+  key.put(state.cluster, state.epoch, state.left);
   for (std::size_t i = 0; i < state.servers.size(); ++i) {
     const Member& one = state.members.at(i);
-    for (const std::uint32_t number : {one.process, one.heard, one.told}) put(number);
-    put(one.run);
-    put(one.runs);
-    put(static_cast<std::uint8_t>(one.known | one.was_known << 1 | one.forgotten << 2 | one.excluded << 3 | one.posted << 4 | one.lost << 5));
+    key.put(one.process, one.heard, one.told, one.run, one.runs,
+            static_cast<std::uint8_t>(one.known | one.was_known << 1 | one.forgotten << 2 | one.excluded << 3 | one.posted << 4 | one.lost << 5));
   }
-  put(state.left);
-  return key;
+  return std::string(key.text());
 }
 
 }  // namespace plan::simulator

@@ -7,7 +7,6 @@
 #include <memory>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -17,6 +16,7 @@
 #include "simulator/names.h"
 #include "simulator/part.h"
 #include "simulator/plans.h"
+#include "simulator/providers.h"
 #include "simulator/servers.h"
 
 namespace plan::simulator {
@@ -47,7 +47,7 @@ struct WorldState {
 
     void lose_process() {
       process = kNone;
-      told = 0;
+      told = heard = 0;
       known = forgotten = false;
     }
   };
@@ -89,6 +89,8 @@ class SmallWorld {
 
   // An operator's word of a member. False when it is refused.
   bool order(WorldState& state, const char* input, std::size_t i, std::vector<explore::Fault>& faults);
+  // An operator excludes a server by the name that Galera gave it. That gives up no data.
+  bool exclude_stranger(WorldState& state, Name node, std::vector<explore::Fault>& faults);
   // An operator says in the manifest that the cluster exists already.
   void declare_adopted(WorldState& state, std::vector<explore::Fault>& faults);
   // What the cluster waits for, a line each; the same, and what members wait for that are on.
@@ -114,17 +116,13 @@ class SmallWorld {
   void do_catalog(WorldState& state, std::size_t i, std::vector<explore::Fault>& faults);
   void start_over(WorldState& state, std::size_t i, std::vector<explore::Fault>& faults);
   void apply(WorldState& state, std::size_t i, bool told, bool dies, std::vector<explore::Fault>& faults);
-  [[nodiscard]] Servers::Result apply_one(WorldState& state, std::size_t i, const values::ResourceObject& resource, bool dies);
   void tell_cluster(WorldState& state, std::size_t i, std::vector<explore::Fault>& faults);
-  void configure(WorldState& state, std::size_t i);
   // What the process of a member, or of the cluster, did.
   void take(WorldState& state, std::size_t i, const Part::Reaction& reaction, std::vector<explore::Fault>& faults);
   void take(WorldState& state, const Part::Reaction& reaction, std::vector<explore::Fault>& faults);
   [[nodiscard]] Names names(const WorldState& state) const;
   void rename(WorldState& state, Thing thing, std::size_t i);
   [[nodiscard]] Name free(const WorldState& state, Thing thing, std::size_t i) const { return names(state).free(thing, i); }
-  [[nodiscard]] std::uint32_t number_of(const std::string& text);
-  [[nodiscard]] Members members_in(const std::string& text) const;
   [[nodiscard]] engine::Setup setup_of_cluster(std::uint8_t memory_lost_at, bool adopted) const;
   static void add(std::vector<explore::Fault>& faults, const std::vector<explore::Fault>& more) { faults.insert(faults.end(), more.begin(), more.end()); }
 
@@ -134,7 +132,7 @@ class SmallWorld {
   Part cluster_;
   std::vector<std::unique_ptr<Part>> members_;
   std::vector<engine::Setup> setups_;                // of members
-  std::unordered_map<std::string, std::uint32_t> texts_;
+  Providers providers_;
   WorldState start_;
 };
 

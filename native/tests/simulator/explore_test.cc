@@ -1,5 +1,6 @@
 #include "simulator/exploration.h"
 
+#include <filesystem>
 #include <fstream>
 #include <set>
 #include <sstream>
@@ -133,11 +134,13 @@ TEST(Exploration, AnExcludedMemberCanReturnAndTheOtherOneContinuesWithoutIt) {
   expect_no_fault({.members = 2, .outages = 0, .exclusions = 1, .surprises = 0, .rows = 0, .runs = 1, .formed = 3});
 }
 
-std::vector<Mutant> mutants() {
+std::string text_of(const std::filesystem::path& file) {
   std::ostringstream text;
-  text << std::ifstream(PLAN_MODULE_ROOT "/native/simulator/mutants.yaml").rdbuf();
-  return read_mutants(text.str()).value();
+  text << std::ifstream(file).rdbuf();
+  return text.str();
 }
+
+std::vector<Mutant> mutants() { return read_mutants(text_of(PLAN_MODULE_ROOT "/native/simulator/mutants.yaml")).value(); }
 
 // All of them take a minute: `plan-simulator --explore --mutants`, which CI runs. Here some that show soon.
 TEST(Mutants, AreFound) {
@@ -197,6 +200,15 @@ TEST(Exploration, FindsTheShortestCourseToAMistakeAndRepeatsIt) {
   EXPECT_TRUE(without.faults.empty());
 }
 
+// The action only fires after ten checks of a server, a second apart.
+TEST(Exploration, LetsTimePassWhileARunWaitsForItsServer) {
+  const auto plans = load_plans(PLAN_MODULE_ROOT, {{"plans/host/looks.plan", "true -> long_apart", "fail('ten checks')"}});
+  ASSERT_TRUE(plans.ok()) << plans.error().message;
+  const Exploration all = explore_all(*plans, {.members = 2, .outages = 0, .pauses = 2, .rows = 0, .runs = 1, .formed = 3}, go_on);
+  ASSERT_FALSE(all.findings.empty());
+  EXPECT_NE(all.findings[0].fault.message.find("ten checks"), std::string::npos) << all.findings[0].text;
+}
+
 TEST(Exploration, FindsThatNoClusterForms) {
   const auto plans = load_plans(PLAN_MODULE_ROOT, {{"plans/cluster/grants.plan", "    $right.grant -> $nodes[$name].host.grant\n    granted -> state\n", "    granted -> state\n"}});
   ASSERT_TRUE(plans.ok()) << plans.error().message;
@@ -204,6 +216,20 @@ TEST(Exploration, FindsThatNoClusterForms) {
   ASSERT_EQ(all.findings.size(), 1U);
   EXPECT_TRUE(all.findings[0].fault.message.starts_with("no cluster forms: there is no way out")) << all.findings[0].text;
   EXPECT_EQ(replay(*plans, all.findings[0].course).faults.size(), 1U);
+}
+
+// Each led to a fault once, in a world that is too large for a test.
+TEST(Course, ThoseThatWereSavedEndWell) {
+  std::size_t played = 0;
+  for (const auto& file : std::filesystem::directory_iterator(PLAN_TEST_DATA "/courses")) {
+    const auto course = read_course(text_of(file.path()));
+    ASSERT_TRUE(course.ok()) << file.path() << ": " << course.error().message;
+    const Replay found = replay(shipped(), *course);
+    EXPECT_EQ(found.done, course->moves.size()) << file.path();
+    for (const explore::Fault& fault : found.faults) ADD_FAILURE() << file.path() << ": " << fault.message << "\n" << fault.details;
+    ++played;
+  }
+  EXPECT_GE(played, 2U);
 }
 
 TEST(Course, SaysWhichLineIsWrong) {

@@ -1,0 +1,83 @@
+#include "simulator/providers.h"
+
+#include <boost/json/serialize.hpp>
+
+#include "base/assert.h"
+#include "values/json.h"
+
+namespace plan::simulator {
+namespace {
+
+using values::Value;
+
+std::string text_of(const Value& parameters, std::string_view name) {
+  const Value* value = parameters.is(values::Kind::hash) ? parameters.as_hash().find(name) : nullptr;
+  return value == nullptr ? std::string() : values::to_string(*value);
+}
+
+// The members that a configuration or a list of peers names. Certnames resolve in this world.
+Members members_in(const std::string& text) {
+  Members found = 0;
+  for (std::size_t i = 0; i < kMostMembers; ++i) {
+    const bool own = text.find("wsrep_node_address       = " + Servers::address(i)) != std::string::npos;
+    const std::size_t first = text.find(Servers::address(i));
+    const bool once = first == std::string::npos || text.find(Servers::address(i), first + 1) == std::string::npos;
+    if (first != std::string::npos && !(own && once)) found |= Servers::only(i);
+    if (text.find(Servers::certname(i) + "?") != std::string::npos) found |= Servers::only(i);
+  }
+  return found;
+}
+
+}  // namespace
+
+std::uint32_t Providers::apply(Servers& servers, const std::vector<Value>& resources, std::uint32_t number, const Occasion& occasion) {
+  Key key;
+  servers.write(key);
+  key.put(number, occasion.member, occasion.run, occasion.node, occasion.dies);
+  const auto [known, is_new] = cases_.insert(key.text());
+  if (is_new) outcomes_.push_back(compute(servers, resources, occasion));
+  servers = outcomes_[known].servers;
+  return outcomes_[known].results;
+}
+
+Providers::Outcome Providers::compute(Servers servers, const std::vector<Value>& resources, const Occasion& occasion) {
+  std::vector<engine::ResourceResult> results;
+  std::string text;
+  for (const Value& wanted : resources) {
+    const values::ResourceObject& resource = wanted.as_resource();
+    Servers::Result result = apply_one(servers, resource, occasion);
+    engine::ResourceResult& found = results.emplace_back();
+    found.reference = resource.type + "[" + resource.title + "]";
+    text += found.reference + boost::json::serialize(values::to_json(result.data)) + (result.changed ? "+" : "-") + result.failure;
+    found.changed = result.changed;
+    found.failed = !result.failure.empty();
+    if (found.failed) found.messages = {std::move(result.failure)};
+    found.data = std::move(result.data);
+  }
+  return {servers, results_.try_emplace(number_of(text), std::move(results)).first->first};
+}
+
+Servers::Result Providers::apply_one(Servers& servers, const values::ResourceObject& resource, const Occasion& occasion) {
+  const auto text = [&resource](std::string_view name) { return text_of(resource.parameters, name); };
+  const auto& [i, run, node, dies] = occasion;
+  if (resource.type == "File") {
+    const std::string content = text("content");
+    return {{}, servers.configure(i, number_of(content), members_in(content))};
+  }
+  if (resource.type == "Galera_certificate") return {};
+  if (resource.type == "Galera_observe") {
+    const bool held = text("hold") == "true" && servers.hold(i);
+    return {servers.observe(i, run), held};
+  }
+  if (resource.type == "Galera_bootstrap") {
+    const std::string grant = text("grant");
+    return servers.bootstrap(i, {number_of(grant), grant, text("boot_id"), run, text("nonce") == run.text(Thing::run),
+                                 text("new_history") == "true", members_in(text("peers"))}, node, dies);
+  }
+  if (resource.type == "Galera_member") {
+    return servers.join(i, text("restart") == "true", text("full_transfer") == "true", node);
+  }
+  throw Bug("the small world knows no resource type " + resource.type);
+}
+
+}  // namespace plan::simulator
