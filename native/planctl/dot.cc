@@ -63,15 +63,38 @@ std::string small(const std::string& text, std::string_view colour) {
   return "<font point-size=\"9\" color=\"" + std::string(colour) + "\">" + html(text) + "</font>";
 }
 
+// ".round" of "$host.round", and of "*$all.map |$one| { $one.round }"
+std::string last_member(const std::string& reference) {
+  const std::size_t dot = reference.rfind('.');
+  return dot == std::string::npos ? reference : reference.substr(dot, reference.find_first_of(" })]", dot) - dot);
+}
+
+// Without guards, effects, patterns, attributes and built-in queues. Arcs that then look alike are drawn once.
+Net outline(Net net) {
+  for (NetPlace& place : net.places) place.attributes.clear();
+  for (NetAction& action : net.actions) {
+    std::vector<NetEdge> edges;
+    for (const NetEdge& edge : action.edges) {
+      const auto built_in = [&](const NetPlace& place) { return !edge.is_state && place.name == edge.place && place.sort == PlaceSort::builtin; };
+      const auto alike = [&](const NetEdge& other) { return other.sort == edge.sort && other.place == edge.place && other.is_state == edge.is_state; };
+      if (std::any_of(net.places.begin(), net.places.end(), built_in) || std::any_of(edges.begin(), edges.end(), alike)) continue;
+      edges.push_back({edge.sort, edge.place, edge.is_state, {}});
+    }
+    action = {action.name, net.plan, {}, {}, std::move(edges)};
+  }
+  return net;
+}
+
 class Writer {
  public:
-  explicit Writer(const Net& net) : net_(net) {}
+  Writer(const Net& net, bool brief) : net_(net), brief_(brief) {}
 
   std::string run() {
     line("digraph " + in_quotes(net_.plan) + " {");
     line("  graph [rankdir=LR, fontname=\"Helvetica\", fontsize=18, labelloc=t, nodesep=0.25, ranksep=0.7, bgcolor=white, label=" + in_quotes(net_.plan) + "];");
     line("  node [fontname=\"Helvetica\", fontsize=11, penwidth=1.2];");
     line("  edge [fontname=\"Helvetica\", fontsize=9, color=\"#555555\", fontcolor=\"#333333\", arrowsize=0.7];");
+    if (brief_) line("  graph [pack=8, nodesep=0.1, ranksep=0.6]; node [height=0.25];");
     for (const NetPlace& place : net_.places) queue(place);
     for (const NetRegion& one : net_.regions) region(one);
     for (const NetAction& one : net_.actions) action(one);
@@ -102,7 +125,9 @@ class Writer {
     if (is_small(place)) return;
     std::string label = "<b>" + html(place.name) + "</b>";
     const std::string way = place.sort == PlaceSort::input ? "input " : (place.sort == PlaceSort::output ? "output " : "");
-    for (const std::string& one : wrapped((place.is_public ? "public " : "") + way + place.type)) label += "<br/>" + small(one, "#555555");
+    if (!brief_) {
+      for (const std::string& one : wrapped((place.is_public ? "public " : "") + way + place.type)) label += "<br/>" + small(one, "#555555");
+    }
     for (const std::string& attribute : place.attributes) {
       if (!attribute.empty()) label += "<br/>" + small(wrapped(attribute).front(), "#9a3412");
     }
@@ -140,7 +165,7 @@ class Writer {
     const auto place = std::find_if(net_.places.begin(), net_.places.end(), [&](const NetPlace& one) { return one.name == edge.place; });
     PLAN_ASSERT(place != net_.places.end());
     if (!is_small(*place)) return "queue " + place->name;
-    return small_node(action, place->name, fill(place->sort));
+    return small_node(action, brief_ ? last_member(place->name) : place->name, fill(place->sort));
   }
 
   std::string small_node(const NetAction& action, const std::string& name, const std::string& colour) {
@@ -168,11 +193,12 @@ class Writer {
   }
 
   const Net& net_;
+  bool brief_;
   std::string text_;
 };
 
 }  // namespace
 
-std::string dot_of(const Net& net) { return Writer(net).run(); }
+std::string dot_of(const Net& net, bool brief) { return Writer(brief ? outline(net) : net, brief).run(); }
 
 }  // namespace plan::planctl

@@ -29,6 +29,7 @@ Exit codes: 0 fine, 1 mistakes in the plan, 2 wrong usage, or 'dot' is missing.)
 struct GraphOptions {
   Paths paths;
   std::string plan, format = "dot";
+  bool brief = false;
 };
 
 bool is_installed(const std::string& program) {
@@ -65,7 +66,7 @@ int graph(const GraphOptions& options) {
   if (!compilation) return code;
   const engine::PlanCode* plan = find_plan(*compilation->program, options.plan);
   if (!plan) return kUsage;
-  const std::string dot = dot_of(engine::net_of(*compilation->program, *plan));
+  const std::string dot = dot_of(engine::net_of(*compilation->program, *plan), options.brief);
   if (options.format == "svg") return draw(dot);
   std::cout << dot;
   return kFine;
@@ -79,6 +80,7 @@ void add_graph(CLI::App& app, int& code) {
   options->paths.add_to(*command);
   command->add_option("--plan", options->plan, "The plan to draw")->required()->type_name("NAME");
   command->add_option("--format", options->format, "dot, or svg")->check(CLI::IsMember({"dot", "svg"}))->capture_default_str()->type_name("FORM");
+  command->add_flag("--brief", options->brief, "Names only, and no built-in queues, so that a large plan fits a page");
   command->footer(std::string(kHelp));
   command->callback([options, &code] { code = graph(*options); });
 }

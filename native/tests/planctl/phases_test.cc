@@ -80,6 +80,14 @@ TEST(Graph, AFormerQueueIsDrawnOnlyWhereAnActionStillTakesFromIt) {
   EXPECT_THAT(outcome.out, HasSubstr(R"("queue emptied" -> "action a" [label="$x"];)"));
 }
 
+TEST(Graph, ABriefOneHasNamesAndArcsOnly) {
+  const Outcome outcome = on("plan t { input Integer orders { capacity => 3 }\n action a { $x <- orders where $x > 77\n $x -> drain } }",
+                             {"graph"}, {"--plan", "t", "--brief"});
+  EXPECT_EQ(outcome.code, 0) << outcome.err;
+  EXPECT_THAT(outcome.out, HasSubstr(R"("queue orders" -> "action a" [];)"));
+  for (const char* detail : {"Integer", "capacity", "77", "drain"}) EXPECT_THAT(outcome.out, Not(HasSubstr(detail)));
+}
+
 TEST(Graph, IsDrawnByGraphviz) {
   const Outcome outcome = on(kPlan, {"graph"}, {"--plan", "t", "--format", "svg"});
   EXPECT_EQ(outcome.code, 0) << outcome.err;
