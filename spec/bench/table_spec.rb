@@ -14,6 +14,7 @@ RSpec.describe EngineBench::Table do
     { ['ours', 'G1', 'firings/s'] => [5.0e6, 1.0, 4.0e6, 9.0e6, 4.5e6],
       ['Erlang', 'G1', 'firings/s'] => [2.5e6, 3.0e6, 3.5e6],
       ['ours', 'G2/10', 'joins/s'] => [1.0e6],
+      ['Erlang', 'G2/10', 'joins/s'] => [5.0e5],
       ['ours', 'G2/10000', 'joins/s'] => [4.0e5],
       ['Erlang', 'G2/10000', 'joins/s'] => [8.0e5, 7.0e5] }
   end
@@ -24,13 +25,13 @@ RSpec.describe EngineBench::Table do
     expect(table.to_s).to eq <<~TABLE.chomp
       workload  unit        ours  Erlang  CLIPS  ratio  goal
       G1        firings/s  4.5 M     3 M      -    1.5  >= 1.5 × Erlang      met
-      G2/10     joins/s      1 M       -      -
+      G2/10     joins/s      1 M   500 k      -      2  >= 1 × Erlang        met
       G2/10000  joins/s    400 k   750 k      -   0.53  >= 2 × Erlang        NOT MET
                                                         >= 2 × CLIPS         not measured: clips is not installed
                                                    2.5  <= 2 × G2/10's cost  NOT MET
 
       CLIPS is left out: install clips
-      1 goals met, 2 not met, 1 not measured
+      2 goals met, 2 not met, 1 not measured
     TABLE
   end
 

@@ -38,6 +38,7 @@ module EngineBench
   def against_peers
     expressions = %w[increment map_hash map reduce interpolation integer struct]
     goals = [against('Erlang', 'G1', 1.5)]
+    %w[G2/1 G2/10 G2/100].each { |workload| goals << against('Erlang', workload, 1) }
     %w[G2/1000 G2/10000].each { |workload| goals << against('Erlang', workload, 2) << against('CLIPS', workload, 2) }
     expressions.each do |name|
       goals << against('Puppet', "G4/#{name}", %w[map reduce].include?(name) ? 100 : 50)
