@@ -14,6 +14,17 @@ using values::Value;
 
 namespace {
 
+// The effects that most firings do not have. A body makes this on first use.
+struct Rest {
+  std::vector<Message> messages;
+  std::vector<QueuedValue> sent;             // for traces
+  std::vector<Said> said;
+  std::vector<std::uint32_t> made;
+  Batch batch;
+  const PlanCode* become = nullptr;
+  std::optional<Ended> ended;
+};
+
 class Body final : public ReadOnlyView {
  public:
   Body(Engine::State& state, Process& process) : ReadOnlyView(state, process) {
@@ -267,16 +278,6 @@ class Body final : public ReadOnlyView {
     state_.desired.push_back(resource);
   }
 
-  // What most firings do not need is made on first use.
-  struct Rest {
-    std::vector<Message> messages;
-    std::vector<QueuedValue> sent;             // for traces
-    std::vector<Said> said;
-    std::vector<std::uint32_t> made;
-    Batch batch;
-    const PlanCode* become = nullptr;
-    std::optional<Ended> ended;
-  };
   Rest& rest() { return rest_ ? *rest_ : rest_.emplace(); }
 
   std::optional<Rest> rest_;
