@@ -94,7 +94,7 @@ bool equal_inside(const Value& a, const Value& b) {
   if (is_time(b) && is_number(a)) return equal_inside(b, a);
   if (a.kind() != b.kind()) return false;
   switch (a.kind()) {
-    case Kind::string: return same_text(a.as_string(), b.as_string()) || types::equal_ignoring_case(a.as_string(), b.as_string());
+    case Kind::string: return types::equal_ignoring_case(a.as_string(), b.as_string());
     case Kind::array: return arrays_equal(a, b, equal_inside);
     case Kind::hash: return hashes_equal(a.as_hash(), b.as_hash());
     case Kind::undef: case Kind::default_: case Kind::boolean: case Kind::integer: case Kind::floating:

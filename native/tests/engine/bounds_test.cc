@@ -55,6 +55,12 @@ INSTANTIATE_TEST_SUITE_P(Regexes, CostsByWhatItLooksAt, testing::Values(
     "Integer[1, 1000].each |$i| { 'aaaaaaaaaaaaaaaaaaaa' =~ /(a|aa)+[bc]$/ }",
     "'" + std::string(20'000, 'a') + "' =~ /(a?){1,20}[bc]/"));
 
+TEST(Bounds, ComparingIdenticalTextsCostsByTheirLength) {
+  const std::string text = "$s = Integer[1, 13].reduce('abcdefghijklmnop') |$m, $_| { \"${m}${m}\" }\n";
+  EXPECT_EQ(error_of(text + "Integer[1, 5000].each |$i| { $s == 'short' }"), "a value");
+  EXPECT_EQ(error_of(text + "Integer[1, 5000].each |$i| { $s == $s }"), "LIMIT_STEPS");
+}
+
 TEST(Bounds, NestingIsLimitedWhateverIsNested) {
   EXPECT_EQ(error_of("Integer[0, 1000].reduce(Integer) |$m, $i| { Array[$m] }"), "NESTING_LIMIT");
   EXPECT_EQ(error_of("Integer[0, 1000].reduce(1) |$m, $i| { [$m] }"), "NESTING_LIMIT");
