@@ -161,6 +161,8 @@ void Teller::State::finish(const transport::Completion& done) {
   if (found == calls.end()) return;
   const Call call = found->second;
   calls.erase(found);
+  // Calls use different connections. If an earlier one is still held, it arrived last, and the orchestrator shows what it said.
+  if (!calls.empty() && calls.rbegin()->first < done.id) sent = calls.rbegin()->second.change;
   if (!done.result) fail(done.result.error(), std::nullopt);
   else if (done.result->status != 200) fail(refusal_of(*done.result), done.result->retry_after);
   else take(call, *done.result);

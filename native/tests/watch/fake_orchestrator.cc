@@ -53,13 +53,13 @@ test::HttpAnswer FakeOrchestrator::answer(const test::HttpRequest& request) {
   const auto body = boost::json::parse(request.body).as_object();
   std::unique_lock lock(mutex_);
   calls_.push_back({request.path, body, Clock::now()});
-  const auto number = ++received_;
   changed_.notify_all();
   if (!answers_.empty()) {
     const auto scripted = answers_.front();
     answers_.pop_front();
     return scripted;
   }
+  const auto number = ++received_;
   const std::chrono::milliseconds time(holds_ ? body.at("wait_ms").to_number<int>() : 0);
   changed_.wait_for(lock, time,
                     [&] { return received_ != number || body.at("known").as_string() != known() || over_; });

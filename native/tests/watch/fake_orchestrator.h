@@ -30,7 +30,7 @@ class FakeOrchestrator {
 
   Call next_call();                             // in their order
   void ask_for_run(const std::string& reason);  // "": for none any more
-  void answer_next(test::HttpAnswer answer);    // in place of its own
+  void answer_next(test::HttpAnswer answer);    // in place of its own; a call that it holds stays held
   void hold_nothing();
   [[nodiscard]] Card card() const;              // of a process that it knows
 

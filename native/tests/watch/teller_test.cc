@@ -66,6 +66,21 @@ TEST_F(TellerTest, TellsAChangeAtOnceAndItsPositionWithTheNextCall) {
   EXPECT_EQ(change.body.at("seen").at("seqno").as_int64(), 8);
 }
 
+// The orchestrator holds the call that arrived last, and shows what that one says.
+TEST_F(TellerTest, RepeatsAChangeThatAnEarlierCallHasOverwritten) {
+  const auto told = teller();
+  told->tell(seen_);
+  orchestrator_.next_call();
+  const auto held = orchestrator_.next_call();
+  orchestrator_.answer_next({200, R"({"protocol": 1, "known": "k", "run": null})", ""});
+  seen_.server = Server::failed;
+  told->tell(seen_);
+  orchestrator_.next_call();
+  const auto repeated = orchestrator_.next_call();
+  EXPECT_LT(repeated.at - held.at, seconds(4));   // before the next call without a change
+  EXPECT_EQ(repeated.body.at("seen").at("server").as_string(), "failed");
+}
+
 TEST_F(TellerTest, IsHeardAtLeastEveryFiveSeconds) {
   const auto told = teller();
   told->tell(seen_);
