@@ -20,6 +20,7 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 constexpr std::chrono::seconds kPatience{2};       // with a server that does not answer
+constexpr std::chrono::milliseconds kNextTry{250};
 constexpr std::chrono::minutes kDeniedPause{5};
 constexpr const char* kStatus =
     "SHOW GLOBAL STATUS WHERE Variable_name IN ('wsrep_cluster_status', 'wsrep_local_state_comment', 'wsrep_cluster_size',"
@@ -101,9 +102,12 @@ struct Database::State {
   std::string refusal;
   Clock::time_point refused{};
   std::optional<Talk<Answer>> talk;  // that is not over: the server has yet to answer
+  Clock::time_point begun{};         // that talk
+  Clock::duration limit = kPatience; // after which it is given up
 
+  void hang_up();
   Talk<Answer> begin_talk();
-  Answer go_on(Clock::time_point until);
+  Answer go_on(Clock::duration patience);
   Operation<MYSQL*> log_in(const std::string& socket, bool by_option_files);
   Operation<int> ask(const char* query);
   Operation<MYSQL_RES*> take_rows();
@@ -173,8 +177,18 @@ Talk<Answer> Database::State::begin_talk() {
   co_return read(rows);
 }
 
-Answer Database::State::go_on(Clock::time_point until) {
-  if (!talk) talk.emplace(begin_talk());
+void Database::State::hang_up() {
+  talk.reset();
+  connection.reset();
+}
+
+Answer Database::State::go_on(Clock::duration patience) {
+  const auto now = Clock::now();
+  auto until = now + patience;
+  if (!talk) {
+    begun = now;
+    talk.emplace(begin_talk());
+  }
   while (const int awaited = talk->awaited()) {
     const int ready = wait_for(static_cast<int>(mysql_get_socket(connection.get())), awaited, until);
     if (ready == 0) return {.sql = Sql::silent};
@@ -183,13 +197,14 @@ Answer Database::State::go_on(Clock::time_point until) {
   }
   Answer answer = talk->answer();
   talk.reset();
+  limit = kPatience;
   return answer;
 }
 
 Answer Database::ask(int pid) {
   if (pid != state_->pid) {
-    state_->talk.reset();
-    state_->connection.reset();
+    state_->hang_up();
+    state_->limit = kPatience;
     retry();
     state_->pid = pid;
   }
@@ -198,9 +213,17 @@ Answer Database::ask(int pid) {
   if (!state_->refusal.empty() && now < state_->refused + kDeniedPause) return {.sql = Sql::denied};
   const bool hung = state_->talk.has_value();
   const bool connected = state_->connection != nullptr;
-  Answer answer = state_->go_on(hung ? now : now + kPatience);
+  Answer answer = state_->go_on(hung ? Clock::duration() : kPatience);
   // Somebody may have ended the kept connection; that says nothing of the server.
-  if (answer.sql == Sql::silent && connected && !state_->connection) answer = state_->go_on(now + kPatience);
+  if (answer.sql == Sql::silent && connected && !state_->connection) answer = state_->go_on(kPatience);
+  // One connection may stall while the server answers on all others: after an encrypted state transfer, MariaDB 11.8 sometimes
+  // writes a stray TLS record to one of its first clients, or loses a packet of it.
+  // Each try gets twice the time, so that a slow server can answer, and connections do not pile up at one that hangs.
+  if (state_->talk && Clock::now() >= state_->begun + state_->limit) {
+    state_->hang_up();
+    state_->limit *= 2;
+    answer = state_->go_on(kNextTry);
+  }
   return answer;
 }
 

@@ -19,8 +19,8 @@ class Database {
   Database& operator=(const Database&) = delete;
 
   // `pid`: the process of the server; 0 when none runs. A server that let nobody in is not asked again until retry(), or
-  // for five minutes, because it writes each such attempt into its log. One that hangs is asked nothing more until it has
-  // answered: `descriptor()` is ready then.
+  // for five minutes, because it writes each such attempt into its log. One that does not answer is asked again on a new
+  // connection, at growing intervals. In between, `descriptor()` is ready when its answer comes.
   Answer ask(int pid);
   void retry();
   // Why the server let nobody in; empty unless it did that.

@@ -90,7 +90,7 @@ TEST_F(DatabaseTest, TakesAFullServerForSilent) {
   EXPECT_EQ(ask().sql, Sql::ok);
 }
 
-TEST_F(DatabaseTest, AsksAServerThatHangsNothingMoreUntilItAnswers) {
+TEST_F(DatabaseTest, OpensOneMoreConnectionAtAServerThatHangs) {
   EXPECT_EQ(ask().sql, Sql::ok);
   server_.hang(true);
   for (int i = 0; i < 3; ++i) EXPECT_EQ(ask().sql, Sql::silent);
@@ -98,7 +98,7 @@ TEST_F(DatabaseTest, AsksAServerThatHangsNothingMoreUntilItAnswers) {
   server_.hang(false);
   wait_for_news();
   EXPECT_EQ(ask().local_state, "Joined");
-  EXPECT_EQ(server_.logins().size(), 1U);
+  EXPECT_EQ(server_.logins().size(), 2U);
 }
 
 TEST_F(DatabaseTest, LogsInOnceAtAServerThatHung) {
@@ -108,6 +108,27 @@ TEST_F(DatabaseTest, LogsInOnceAtAServerThatHung) {
   wait_for_news();
   EXPECT_EQ(ask().sql, Sql::ok);
   EXPECT_EQ(server_.logins().size(), 1U);
+}
+
+TEST_F(DatabaseTest, ConnectsAgainAfterAGreetingThatNeverEnds) {
+  server_.garble_next_greeting();
+  if (ask().sql == Sql::silent) wait_for_news();
+  EXPECT_EQ(ask().sql, Sql::ok);
+}
+
+TEST_F(DatabaseTest, RepeatsWhatTheServerHasLost) {
+  for (const char* lost : {"the login", "a query"}) {
+    server_.lose_packets(1);
+    if (ask().sql == Sql::silent) wait_for_news();
+    EXPECT_EQ(ask().sql, Sql::ok) << lost;
+  }
+  EXPECT_EQ(server_.logins().size(), 2U);
+}
+
+TEST_F(DatabaseTest, GivesTheSecondTryMoreTime) {
+  server_.lose_packets(2);
+  for (int i = 0; i < 3; ++i) EXPECT_EQ(ask().sql, Sql::silent);
+  EXPECT_THAT(server_.logins(), testing::IsEmpty());
 }
 
 TEST_F(DatabaseTest, ForgetsWhatItAskedAServerThatIsGone) {

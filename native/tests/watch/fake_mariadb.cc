@@ -46,6 +46,9 @@ struct Client {
   void send(unsigned char sequence, const std::vector<std::string>& packets) const {
     std::string all;
     for (const auto& packet : packets) all += number(packet.size(), 3) + static_cast<char>(sequence++) + packet;
+    write(all);
+  }
+  void write(const std::string& all) const {
     PLAN_ASSERT(::send(socket.get(), all.data(), all.size(), MSG_NOSIGNAL) >= 0 || errno == EPIPE);   // it has gone
   }
 };
@@ -60,6 +63,8 @@ struct FakeMariadb::State {
   std::atomic<bool> frozen = false;   // what the thread makes of it
   std::atomic<bool> ending = false;
   std::atomic<unsigned> refusal = 0;
+  std::atomic<int> to_lose = 0;
+  std::atomic<bool> garbles = false;
   mutable std::mutex mutex;
   std::map<std::string, std::string> variables;
   std::vector<std::string> logins;
@@ -92,6 +97,8 @@ void FakeMariadb::set(const std::string& variable, const std::string& value) {
   state_->variables[variable] = value;
 }
 void FakeMariadb::refuse_with(unsigned code) { state_->refusal = code; }
+void FakeMariadb::lose_packets(int count) { state_->to_lose = count; }
+void FakeMariadb::garble_next_greeting() { state_->garbles = true; }
 void FakeMariadb::hang(bool hangs) {
   state_->hangs = hangs;
   state_->alarm.ring();
@@ -126,6 +133,7 @@ void FakeMariadb::State::run() {
     ending = false;
     if (all[1].revents == 0) continue;
     clients.push_back({Descriptor(::accept4(listener.get(), nullptr, nullptr, SOCK_CLOEXEC))});
+    if (garbles.exchange(false)) clients.back().write("\x17\x03\x03\x00\x13"s);
     clients.back().send(0, {greeting()});
   }
 }
@@ -137,6 +145,10 @@ bool FakeMariadb::State::serve(Client& client) {
   if (count <= 4) return false;
   const std::string packet(data.data() + 4, static_cast<std::size_t>(count) - 4);
   if (packet == "\x01") return false;       // COM_QUIT, which may come before the login
+  if (to_lose > 0) {
+    --to_lose;
+    return true;
+  }
   if (!client.admitted) return log_in(client, packet);
   answer(client, packet.substr(1));
   return true;

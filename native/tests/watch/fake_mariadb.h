@@ -19,6 +19,8 @@ class FakeMariadb {
   void set(const std::string& variable, const std::string& value);
   void refuse_with(unsigned code);         // each login; 0: none any more
   void hang(bool hangs);                   // no more answers to questions
+  void lose_packets(int count);            // the next logins or queries get no answer
+  void garble_next_greeting();             // it follows the header of a TLS record, which a client reads as a huge length
   void end_connections();                  // as KILL does
   [[nodiscard]] std::vector<std::string> logins() const;   // the accounts that asked to be let in
 
