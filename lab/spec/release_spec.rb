@@ -23,6 +23,17 @@ RSpec.describe Lab::Release do
     expect { described_class.new(archive(nil)).metadata }.to raise_error(Lab::Error, /is not a module release/)
   end
 
+  it 'warns when a source of the module is newer than the archive' do
+    allow(Lab::Settings).to receive(:project_dir).and_return(Dir.pwd)
+    FileUtils.mkdir_p(%w[pkg plans native/tests])
+    %w[plans/host.plan pkg/module.tar.gz native/tests/a_test.cc].each_with_index do |file, second|
+      FileUtils.touch(file, mtime: Time.at(second))
+    end
+    expect { described_class.find }.not_to output.to_stderr
+    FileUtils.touch('plans/host.plan')
+    expect { described_class.find }.to output(%r{plans/host.plan is newer .* tools/build-release}).to_stderr
+  end
+
   it 'says which file is not there' do
     expect { described_class.new('nowhere.tar.gz') }.to raise_error(Lab::Error, /no file nowhere.tar.gz/)
   end

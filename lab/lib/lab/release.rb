@@ -6,6 +6,9 @@ require 'json'
 module Lab
   # A built module release: a tar.gz as the Forge takes it, with everything under <author>-<name>-<version>/.
   class Release
+    SOURCES = '{lib,manifests,types,plans,data,files,templates,functions,native}/**/*'
+    NOT_SHIPPED = %r{\Anative/(tests|fuzz|bench|simulator)/|\.md\z}.freeze
+
     attr_reader :path
 
     # The newest archive in pkg/ when none is named.
@@ -13,8 +16,20 @@ module Lab
       return new(path) if path
 
       newest = Dir.glob(File.join(Settings.project_dir, 'pkg', '*.tar.gz')).max_by { |file| File.mtime(file) }
-      new(newest || raise(Error, 'there is no module release in pkg/; make one with: tools/build-release'))
+      raise Error, 'there is no module release in pkg/; make one with: tools/build-release' unless newest
+
+      changed = source_newer_than(File.mtime(newest))
+      warn "lab: #{changed} is newer than the release in pkg/; to test it, run: tools/build-release" if changed
+      new(newest)
     end
+
+    def self.source_newer_than(time)
+      Dir.glob(SOURCES, base: Settings.project_dir).grep_v(NOT_SHIPPED).find do |name|
+        file = File.join(Settings.project_dir, name)
+        File.file?(file) && File.mtime(file) > time
+      end
+    end
+    private_class_method :source_newer_than
 
     def initialize(path)
       @path = File.expand_path(path)
