@@ -541,7 +541,7 @@ void Engine::State::expire() {
       if (!process->code->places[place].ttl) continue;
       const auto lifetime = ttl(*process, place);
       TokenList& tokens = process->places[place];
-      while (!tokens.empty() && tokens.front().arrived + *lifetime <= now) {
+      while (lifetime && !tokens.empty() && tokens.front().arrived + *lifetime <= now) {
         const bool was_full = full(*process, place);
         static_cast<void>(tokens.take(&tokens.front()));
         departed(*process, place, was_full);

@@ -158,10 +158,11 @@ void Engine::State::put(Process& process, std::uint32_t place, Value value, Valu
 }
 
 [[gnu::noinline]] void Engine::State::schedule_expiry(Process& process, std::uint32_t place) {
-  const std::chrono::milliseconds lifetime = *ttl(process, place);
-  longest_wait = std::max(longest_wait, lifetime);
-  if (lifetime.count() == 0) expiring.insert(process.number);      // when nobody takes it now
-  else timers.emplace(now + lifetime, process.number, kNone);
+  const auto lifetime = ttl(process, place);
+  if (!lifetime) return;
+  longest_wait = std::max(longest_wait, *lifetime);
+  if (lifetime->count() == 0) expiring.insert(process.number);      // when nobody takes it now
+  else timers.emplace(now + *lifetime, process.number, kNone);
 }
 
 void Engine::State::set_variable(Process& process, std::uint32_t slot, Value value) {
@@ -192,7 +193,13 @@ std::optional<std::chrono::milliseconds> Engine::State::ttl(Process& process, st
   ReadOnlyView view(*this, process);
   Evaluation evaluation(view, limits.steps_per_firing, limits.call_depth);
   Frame frame{evaluation, std::vector<Value>(code.slots)};
-  return to_duration(code.ttl->evaluate(frame));
+  try {
+    return to_duration(code.ttl->evaluate(frame));
+  } catch (const EvaluationError& error) {
+    const std::string why = "the 'ttl' of queue '" + code.name + "' is invalid, so its tokens do not expire: " + error.what();
+    if (process.dead_letters.empty() || process.dead_letters.back().message != why) dead_letter(process, why, place_of(code.span));
+    return std::nullopt;
+  }
 }
 
 void Engine::State::require_computed_type(Process& process, const TypeCode& type, std::uint32_t slots, const Value& value,

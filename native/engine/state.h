@@ -252,8 +252,13 @@ struct Engine::State {
   [[nodiscard]] std::size_t compute_capacity(Process& process, const PlaceCode& code);
   [[nodiscard]] bool full(Process& process, std::uint32_t place) {
     const std::size_t size = process.places[place].size();
-    return size != 0 && size >= capacity(process, place);
+    try {
+      return size != 0 && size >= capacity(process, place);
+    } catch (const values::EvaluationError&) {
+      return true;   // an invalid capacity is reported to whoever sends to the queue; tokens may still leave it
+    }
   }
+  // An invalid one is reported as a dead letter, and counts as none.
   [[nodiscard]] std::optional<std::chrono::milliseconds> ttl(Process& process, std::uint32_t place);
   // Raises EvaluationError that names `before` and `name` ("queue 'x'"), the type and the value found.
   void require_type(Process& process, const TypeCode& type, std::uint32_t slots, const values::Value& value,

@@ -19,9 +19,9 @@ std::string error_of(const std::string& text) {
   return value ? "a value" : expression.error().code;
 }
 
-// $s: a text of 512 kB, made by doubling.
+// Repeats an expression in which $s is a text of 128 kB.
 std::string with_long_text(const std::string& text) {
-  return "$s = Integer[1, 15].reduce('abcdefghijklmnop') |$m, $_| { \"${m}${m}\" }\n" + text;
+  return "$s = Integer[1, 13].reduce('abcdefghijklmnop') |$m, $_| { \"${m}${m}\" }\nInteger[1, 5000].each |$i| { " + text + " }";
 }
 
 // $a: 1,000 numbers.
@@ -32,13 +32,13 @@ class CostsByWhatItLooksAt : public testing::TestWithParam<std::string> {};
 TEST_P(CostsByWhatItLooksAt, S24_EndsByItsSteps) { EXPECT_EQ(error_of(GetParam()), "LIMIT_STEPS"); }
 
 INSTANTIATE_TEST_SUITE_P(Text, CostsByWhatItLooksAt, testing::Values(
-    with_long_text("Integer[1, 1000].each |$i| { $s == \"${s}\" }"),
-    with_long_text("Integer[1, 1000].each |$i| { $s < \"${s}x\" }"),
-    with_long_text("Integer[1, 1000].each |$i| { 'z' in $s }"),
-    with_long_text("Integer[1, 1000].each |$i| { $s.length }"),
-    with_long_text("Integer[1, 1000].each |$i| { $s[-1] }"),
-    with_long_text("Integer[1, 1000].each |$i| { $s =~ String[1, 3] }"),
-    with_long_text("Integer[1, 1000].each |$i| { $s =~ /z$/ }")));
+    with_long_text("$s == $s"),
+    with_long_text("$s < $s"),
+    with_long_text("'z' in $s"),
+    with_long_text("$s.length"),
+    with_long_text("$s[-1]"),
+    with_long_text("$s =~ String[1, 3]"),
+    with_long_text("$s =~ /z$/")));
 INSTANTIATE_TEST_SUITE_P(Collections, CostsByWhatItLooksAt, testing::Values(
     with_array("Integer[1, 10000].each |$i| { $a =~ Array[Integer] }"),
     with_array("$b = Array(Integer[1, 1000])\nInteger[1, 10000].each |$i| { $a == $b }"),
@@ -55,10 +55,10 @@ INSTANTIATE_TEST_SUITE_P(Regexes, CostsByWhatItLooksAt, testing::Values(
     "Integer[1, 1000].each |$i| { 'aaaaaaaaaaaaaaaaaaaa' =~ /(a|aa)+[bc]$/ }",
     "'" + std::string(20'000, 'a') + "' =~ /(a?){1,20}[bc]/"));
 
-TEST(Bounds, ComparingIdenticalTextsCostsByTheirLength) {
-  const std::string text = "$s = Integer[1, 13].reduce('abcdefghijklmnop') |$m, $_| { \"${m}${m}\" }\n";
-  EXPECT_EQ(error_of(text + "Integer[1, 5000].each |$i| { $s == 'short' }"), "a value");
-  EXPECT_EQ(error_of(text + "Integer[1, 5000].each |$i| { $s == $s }"), "LIMIT_STEPS");
+// Otherwise the cases above would pass whatever their expressions cost.
+TEST(Bounds, TheLoopsAloneStayWithinTheLimit) {
+  EXPECT_EQ(error_of(with_long_text("$s == 'short'")), "a value");
+  EXPECT_EQ(error_of(with_array("Integer[1, 10000].each |$i| { $a[0] }")), "a value");
 }
 
 TEST(Bounds, NestingIsLimitedWhateverIsNested) {
@@ -108,6 +108,49 @@ TEST(Bounds, AChildWhoseEntriesRaiseMakesTheFiringFail) {
   actor.start();
   EXPECT_THAT(actor.letters(), testing::ElementsAre(HasSubstr("more entries than its capacity")));
   EXPECT_EQ(actor.engine().describe().at("processes").as_object().size(), 2U);      // itself and the second child
+}
+
+// Both attributes of its queue follow variables, which may get invalid values.
+constexpr std::string_view kAdjustable = R"(plan t {
+  Integer $room = 2
+  Integer $lifetime = 10
+  input Integer rooms
+  input Integer lifetimes
+  input Integer go
+  input Integer more
+  queue Integer q { entries => *[1], capacity => $room, ttl => $lifetime }
+  action resize { $x <- rooms
+    $room = $x }
+  action retime { $x <- lifetimes
+    $lifetime = $x }
+  action fill { $x <- more
+    $x -> q }
+  action take { _ <- go
+    $x <- q
+    $x -> drain }
+})";
+
+TEST(Bounds, TokensLeaveAQueueWithAnInvalidCapacity) {
+  for (const bool expires : {false, true}) {
+    Actor actor(kAdjustable);
+    actor.send("rooms", "0");
+    if (expires) actor.start(10'000);
+    else actor.send("go", "1");
+    EXPECT_EQ(actor.queue("q"), "[]");
+    actor.send("more", "2", 10'000);
+    EXPECT_EQ(actor.queue("q"), "[]");
+    EXPECT_THAT(actor.letters(), testing::Contains(HasSubstr("the capacity of 'q' is an Integer from 1, got 0")));
+  }
+}
+
+TEST(Bounds, AnInvalidTtlIsReportedAndKeepsTheTokens) {
+  Actor actor(kAdjustable);
+  actor.send("lifetimes", "-1");
+  actor.send("more", "2");
+  EXPECT_THAT(actor.letters(), testing::ElementsAre(HasSubstr("the 'ttl' of queue 'q' is invalid")));
+  actor.start(10'000);
+  actor.reload();
+  EXPECT_EQ(actor.queue("q"), "[1,2]");
 }
 
 TEST(Bounds, ProcessesAndTheirEntriesCostSteps) {
