@@ -65,7 +65,7 @@ class Search {
   }
 
   Outcome outcome_;
-  std::vector<Origin> origins_;                // by the position's number
+  std::deque<Origin> origins_;                 // by the position's number
   Seen seen_;
   std::deque<std::pair<std::uint32_t, std::unique_ptr<Position>>> waiting_;
   std::set<std::string> told_;

@@ -1,7 +1,8 @@
-// Texts that were met before, each as 128 bits in a table without anything else: two of a billion have the same with a
-// probability of 10^-21.
+// Texts that were met before, each as a digest of 96 bits: two of a billion have the same with a probability of 10^-11.
+// The size of these tables limits a search, so they grow one at a time, and by a quarter.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
@@ -20,16 +21,20 @@ class Seen {
   [[nodiscard]] std::size_t size() const { return size_; }
 
  private:
-  struct Digest {
-    std::uint64_t first = 0, second = 0;             // both 0: no text
-    friend bool operator==(const Digest&, const Digest&) = default;
+  struct Entry {
+    std::uint64_t first = 0;                         // 0: free
+    std::uint32_t second = 0, number = 0;
   };
-  static Digest digest_of(std::string_view text);
-  [[nodiscard]] std::size_t place_of(const Digest& digest) const;
-  void grow();
+  struct Table {
+    std::vector<Entry> entries = std::vector<Entry>(16);   // never more than seven eighths are taken
+    std::size_t taken = 0;
 
-  std::vector<Digest> places_ = std::vector<Digest>(1024);   // a power of two; never more than seven eighths are taken
-  std::vector<std::uint32_t> numbers_ = std::vector<std::uint32_t>(1024);
+    [[nodiscard]] std::size_t place_of(const Entry& wanted) const;
+    void grow();
+  };
+  static Entry entry_of(std::string_view text);
+
+  std::array<Table, 64> tables_;
   std::uint32_t size_ = 0;
 };
 
