@@ -36,7 +36,10 @@ std::optional<Move> Calm::next_deed(const WorldState& state, const std::vector<M
   return last == moves.end() ? std::nullopt : std::optional(*last);
 }
 
-std::string Calm::key_of(const WorldState& state) const { return SmallWorld::key(state) + static_cast<char>(gone_); }
+// A way that needed an operator is no proof for a course in which none may be needed.
+std::string Calm::key_of(const WorldState& state) const {
+  return SmallWorld::key(state) + static_cast<char>(gone_) + static_cast<char>(everything_is_there_);
+}
 
 bool Calm::step(WorldState& state, const Move& move) {
   if (move.kind == Kind::end_run) last_words_.at(move.member) = state.members.at(move.member).process;
@@ -116,7 +119,10 @@ std::optional<Fault> Calm::go(WorldState& state) {
     ends_well = !run_all(state);
     whole_rounds = whole(state) ? whole_rounds + 1 : 0;
     ends_well = ends_well || whole_rounds == 2;
-    if (whole_rounds > 0 || ends_well || !help(state)) continue;
+    if (whole_rounds > 0 || ends_well) continue;
+    const bool ambiguous = state.servers.last_component_is_ambiguous();
+    const bool named = exclude_by_galera_name(state);
+    if (named ? ambiguous : !help(state)) continue;
     if (everything_is_there_) faults_.push_back({"operator", "an operator has to decide, though all data is there", world_.describe(state) + world_.messages(state)});
   }
   told_ = !faults_.empty() || !ends_well;
@@ -124,6 +130,17 @@ std::optional<Fault> Calm::go(WorldState& state) {
   if (!ends_well) return Fault{"no way out", "there is no way out: agents run, and the cluster is not whole", world_.describe(state) + world_.messages(state)};
   for (const std::string& key : way_) good_.insert(key);
   return std::nullopt;
+}
+
+bool Calm::exclude_by_galera_name(WorldState& state) {
+  const std::string messages = world_.messages(state);
+  for (std::uint8_t i = 0; i < state.servers.size(); ++i) {
+    for (const Name node : state.servers.of(i).companions) {
+      const bool named = !node.empty() && messages.find("MEMBER is its UUID in Galera: " + node.text(Thing::node)) != std::string::npos;
+      if (named && world_.exclude_stranger(state, node, faults_)) return true;
+    }
+  }
+  return false;
 }
 
 // An operator moves data away that does not fit, excludes whose data is gone, and starts with what there is, when a message says so.
@@ -137,12 +154,6 @@ bool Calm::help(WorldState& state) {
     if (does_not_fit && !state.servers.synced(i)) {
       state.servers.make_empty(i);
       return true;
-    }
-  }
-  for (std::uint8_t i = 0; i < state.servers.size(); ++i) {
-    for (const Name node : state.servers.of(i).companions) {
-      const bool named = !node.empty() && messages.find("MEMBER is its UUID in Galera: " + node.text(Thing::node)) != std::string::npos;
-      if (named && world_.exclude_stranger(state, node, faults_)) return true;
     }
   }
   // Members that never come back are excluded before those that have only lost their data.

@@ -30,6 +30,7 @@ class Calm {
   bool run_all(WorldState& state);
   bool step(WorldState& state, const Move& move);
   [[nodiscard]] std::optional<Move> next_deed(const WorldState& state, const std::vector<Move>& moves, Members began) const;
+  [[nodiscard]] bool exclude_by_galera_name(WorldState& state);
   [[nodiscard]] bool help(WorldState& state);
   [[nodiscard]] bool whole(const WorldState& state) const;
 

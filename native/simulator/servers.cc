@@ -60,6 +60,16 @@ bool Servers::other_rows(Members among) const {
   return false;
 }
 
+bool Servers::last_component_is_ambiguous() const {
+  const Server* first = nullptr;
+  for (const Server& one : all_) {
+    if (one.companions.front().empty() || one.seqno != newest(0xff)) continue;
+    if (first == nullptr) first = &one;
+    if (!std::is_permutation(one.companions.begin(), one.companions.end(), first->companions.begin())) return true;
+  }
+  return false;
+}
+
 bool Servers::anybody_else_runs(std::size_t i, Members among) const {
   for (std::size_t other = 0; other < size_; ++other) {
     if (other != i && has(among, other) && all_[other].phase != Server::Phase::stopped) return true;

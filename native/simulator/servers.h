@@ -94,6 +94,8 @@ class Servers {
   [[nodiscard]] bool synced(std::size_t i) const { return has(component(), i); }
   [[nodiscard]] Members component() const;           // who is Primary
   [[nodiscard]] bool other_rows(Members among) const;      // does one have rows that all others lack, and never will get?
+  // Servers with the newest position list different last components, and nothing on their disks says which one came later.
+  [[nodiscard]] bool last_component_is_ambiguous() const;
   [[nodiscard]] Names names() const;
   void rename(const Renaming& renaming);
   [[nodiscard]] bool anybody_else_runs(std::size_t i, Members among) const;
