@@ -9,7 +9,8 @@ RSpec.shared_context 'with acts' do
   let(:state) { PuppetX::Galera::MemberState.new(File.join(directory, 'state'), File.join(directory, 'run')) }
   let(:server) do
     instance_double(PuppetX::Galera::Server, status: no_answer, datadir: directory, execute: '', error_log: '/a/b.log',
-                                             command: PuppetX::Galera::ServerCommand.new('mariadb'))
+                                             command: PuppetX::Galera::ServerCommand.new('mariadb'),
+                                             coordinator_log: nil)
   end
   let(:unit) do
     instance_double(PuppetX::Galera::Unit, name: 'mariadb.service', start: nil, stop: nil, prepares?: false)

@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require 'fileutils'
 require_relative 'timeline_picture'
 
 module Lab
@@ -43,6 +44,7 @@ module Lab
       machine.run('systemctl', 'stop', '--no-block', Settings::MARIADB_UNIT)
       machine.try('systemctl', 'kill', '-s', 'KILL', Settings::MARIADB_UNIT)
       machine.run('systemctl', 'stop', Settings::MARIADB_UNIT)
+      FileUtils.rm_f(File.join(machine.disk, 'var/lib/mysql/tc.log')) # the killed server may have been creating it
     end
 
     def position(machine)

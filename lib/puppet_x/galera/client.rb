@@ -32,8 +32,11 @@ module PuppetX
       end
 
       # The options that connect any of MariaDB's clients to the server behind +socket+. They come first.
+      # Since MariaDB 11.4, clients verify a certificate by default, and so refuse a server with `ssl = false`. A Unix
+      # socket needs no such proof.
       def self.connection(socket, user: 'root')
-        ['--no-defaults', '--protocol=socket', '--host=localhost', "--socket=#{socket}", "--user=#{user}"]
+        ['--no-defaults', '--protocol=socket', '--host=localhost', "--socket=#{socket}", "--user=#{user}",
+         '--skip-ssl-verify-server-cert']
       end
 
       # The command line for short answers, one row a line.

@@ -81,7 +81,7 @@ module PuppetX
       # The names that Galera gave to this node and to those who were Primary with it last, its own first; nil when that
       # is not known.
       def companions
-        view(VIEW) || view(KEPT_VIEW)
+        view(File.exist?(File.join(path, VIEW)) ? VIEW : KEPT_VIEW)
       end
 
       # grastate.dat as a Hash, or nil when there is none.
@@ -197,7 +197,7 @@ module PuppetX
       def view(name)
         text = File.read(File.join(path, name)).scrub('?')
         own = text[/^my_uuid: *(\S+)/, 1]
-        return unless own && text.include?('#vwend')
+        return unless own && text.match?(/^member:.*#vwend/m)
 
         [own, *text.scan(/^member: *(\S+)/).flatten].map { |uuid| uuid.sub(/-\h{4}(?=-\h{12}\z)/, '') }.uniq
       rescue Errno::ENOENT, Errno::ENOTDIR

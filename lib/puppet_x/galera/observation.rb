@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative 'command'
+require_relative 'coordinator_log'
 require_relative 'datadir'
 require_relative 'member_state'
 require_relative 'server'
@@ -86,6 +87,7 @@ module PuppetX
         recorded = @datadir.recorded_position
         return recorded if recorded.seqno >= 0 || look.given_up || !worth_recovering?(user_data, snapshot)
 
+        CoordinatorLog.remove_unused(@datadir.path, @server.coordinator_log)
         @datadir.recover_position(@server.command) { |found| @state.leave_position(found, @datadir.path) } || recorded
       end
 

@@ -115,6 +115,13 @@ module PuppetX
         configured('datadir') || Datadir::DEFAULT
       end
 
+      # The file of the transaction coordinator; nil for the default.
+      def coordinator_log
+        configured('log_tc')
+      rescue Unreadable
+        nil # the server does not start with such settings, and says why
+      end
+
       # The file in which it says what goes on; nil where that is the journal, or not known.
       def error_log
         ErrorLog.path(options)

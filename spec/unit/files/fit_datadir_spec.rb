@@ -4,6 +4,7 @@ require 'etc'
 require 'fileutils'
 require 'open3'
 require 'tmpdir'
+require_relative '../../support/coordinator_logs'
 
 # The real program, with a data directory as Debian's package makes it, and stand-ins for what it calls.
 RSpec.describe 'fit-datadir' do
@@ -67,6 +68,29 @@ RSpec.describe 'fit-datadir' do
       fit(GALERA_UNIT_FILE: unit)
     end
     expect(found).to eq([[0, %w[grastate.dat mysql]], [0, %w[grastate.dat]], [0, []]])
+  end
+
+  describe "the transaction coordinator's log" do
+    before { FileUtils.mkdir(path('data/shop')) }
+
+    it_behaves_like 'a remover of unused coordinator logs' do
+      let(:data) { path('data') }
+
+      def clean_up(name)
+        settings(*("--log-tc=#{name}" if name))
+        expect(fit.first).to eq(0)
+      end
+    end
+  end
+
+  it 'removes a record of the last component that lists nobody, and with it the older copy' do
+    settings
+    left = ['', "\0" * 265, "my_uuid: 0\n#vwbeg\n#vwend\n", "my_uuid: a\n#vwbeg\nmember: a 0\n#vwend\n"].map do |text|
+      File.write(path('data/gvwstate.dat'), text)
+      FileUtils.touch(path('data/galera-last-view'))
+      fit.last.grep(/\Ag/)
+    end
+    expect(left).to eq([[], [], [], %w[galera-last-view gvwstate.dat]])
   end
 
   it 'leaves it where there are no such settings' do

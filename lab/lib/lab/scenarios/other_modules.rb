@@ -73,7 +73,7 @@ module Lab
       Shell.in_parallel(cluster.members) { |machine| prepare_old_member(machine) }
       first, *others = cluster.members
       first.run('galera_new_cluster')
-      first.run('mariadb', '--execute', "ALTER USER root@localhost IDENTIFIED BY '#{OLD_PASSWORD}'")
+      first.run('mariadb', '--skip-ssl', '--execute', "ALTER USER root@localhost IDENTIFIED BY '#{OLD_PASSWORD}'")
       cluster.members.each { |machine| machine.write('/root/.my.cnf', "[client]\npassword='#{OLD_PASSWORD}'\n") }
       others.each { |machine| machine.run('systemctl', 'start', Settings::MARIADB_UNIT) }
       wait_until_whole
@@ -99,18 +99,18 @@ module Lab
     # The page's class, on all members.
     def add_health_check
       shown = other_modules.steps('A health check for a load balancer').first.text
-      server.machine.write(server.environment.path('site-modules/profile/manifests/galera_check.pp'), shown)
       site = server.environment.path(SITE)
       member = "  class { 'galera::member':\n"
-      declared = server.machine.run('cat', site).sub(member) { "  include profile::galera_check\n\n#{member}" }
+      declared = server.machine.run('cat', site).sub(member) { "#{shown}\n#{member}" }
       server.machine.write(site, declared)
     end
 
     # What a load balancer hears.
     def expect_health(machine, wanted)
       asks = 'exec 3<>/dev/tcp/127.0.0.1/9200; printf "OPTIONS / HTTP/1.0\r\n\r\n" >&3; timeout 10 cat <&3'
-      said = machine.try('bash', '-c', asks).out.lines.first.to_s.strip
-      expect said == "HTTP/1.0 #{wanted}", "the health check of #{machine.name} says '#{said}', not #{wanted}"
+      Shell.wait_until("the health check of #{machine.name} to say #{wanted}", seconds: 5) do
+        machine.try('bash', '-c', asks).out.start_with?("HTTP/1.1 #{wanted}")
+      end
     end
   end
 end

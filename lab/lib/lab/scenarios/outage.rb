@@ -24,6 +24,16 @@ module Lab
       cluster.members.each { |machine| FileUtils.rm_f(File.join(machine.disk, 'var/lib/mysql/gvwstate.dat')) }
     end
 
+    # In the data directory, as if the server had written them.
+    def leave_files(machine, contents)
+      datadir = File.join(machine.disk, 'var/lib/mysql')
+      owner = File.stat(datadir)
+      contents.each do |name, content|
+        File.binwrite(File.join(datadir, name), content)
+        File.chown(owner.uid, owner.gid, File.join(datadir, name))
+      end
+    end
+
     # Who was bootstrapped in the block.
     def bootstrapped
       count = -> { cluster.members.to_h { |machine| [machine.name, self.class.bootstraps([machine])] } }
@@ -70,6 +80,18 @@ Lab::Scenario.define 'outage-instant', 'power goes everywhere at one instant: th
   with_ledger do |ledger|
     ledger.wait_for_rows(20)
     cut(*cluster.members)
+    boot(*cluster.members)
+    expect_back(ledger, restarts: 0..1)
+  end
+end
+
+Lab::Scenario.define 'outage-unfinished-files', 'power fails while servers create their files: the cluster is back' do
+  with_ledger do |ledger|
+    ledger.wait_for_rows(20)
+    cut(*cluster.members)
+    leave_files(member(1), 'tc.log' => '', 'ddl_recovery.log' => '', 'ibtmp1' => '')
+    leave_files(member(2), 'tc.log' => "\0" * 24_576, 'gvwstate.dat' => '')
+    leave_files(member(3), 'tc.log' => "A#\x05t".ljust(24_576, "\0"), 'galera.cache' => '')
     boot(*cluster.members)
     expect_back(ledger, restarts: 0..1)
   end

@@ -161,6 +161,15 @@ Lab::Scenario.define 'transfer-mariabackup', 'state comes by mariadb-backup, wit
   expect_no_secret(search, [secret])
 end
 
+Lab::Scenario.define 'transfer-without-ssl', 'servers that offer their clients no TLS get state by mariadb-backup' do
+  parameters = { 'wsrep_sst_method' => 'mariabackup', 'override_options' => { 'mysqld' => { 'ssl' => false } } }
+  fresh_cluster(Lab::Scenario::BY_BACKUP.merge('member_parameters' => parameters))
+  expect_ok run_together
+  expect_whole
+  expect_everywhere 'SELECT @@have_ssl', /\ADISABLED\z/
+  expect_transfers_by(expect_one_account.first)
+end
+
 Lab::Scenario.define 'transfer-mariabackup-five', 'five members at once, their state by mariadb-backup' do
   self.size = 5
   fresh_cluster(Lab::Scenario::BY_BACKUP)

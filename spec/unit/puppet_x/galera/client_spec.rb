@@ -57,6 +57,11 @@ RSpec.describe PuppetX::Galera::Client do
     expect(plain).to start_with('--no-defaults --protocol=socket --host=localhost --socket=/run/x --user=root ')
   end
 
+  it "demands a certificate of the server only where root's option files do" do
+    option_files("--ssl-verify-server-cert\n")
+    expect(client.run.out.scan(/\S*ssl\S*/)).to eq(%w[--skip-ssl-verify-server-cert --ssl-verify-server-cert])
+  end
+
   it 'reads a value that goes on in the next line as one' do
     option_files("--password=a\nb\n--user=root\n")
     expect(client.run.out).to end_with("/ a\nb\n")

@@ -3,6 +3,7 @@
 require 'json'
 require 'spec_helper'
 require 'puppet_x/galera/observation'
+require_relative '../../../support/coordinator_logs'
 
 RSpec.describe PuppetX::Galera::Observation do
   subject(:observation) { described_class.new(unit: unit, datadir: datadir, state: state, server: server) }
@@ -11,7 +12,7 @@ RSpec.describe PuppetX::Galera::Observation do
   let(:datadir) { PuppetX::Galera::Datadir.new(File.join(directory, 'mysql')) }
   let(:state) { PuppetX::Galera::MemberState.new(File.join(directory, 'state'), File.join(directory, 'run')) }
   let(:unit) { instance_double(PuppetX::Galera::Unit, name: 'mariadb.service', look: look, start_position: nil) }
-  let(:server) { instance_double(PuppetX::Galera::Server, command: nil) }
+  let(:server) { instance_double(PuppetX::Galera::Server, command: nil, coordinator_log: nil) }
   let(:look) { PuppetX::Galera::Unit::Look.new(active_state: 'inactive', main_pid: 0, job: false, restarts: 0) }
   let(:uuid) { 'e3c2ec68-e68e-11f1-bda3-a7f5841afcbc' }
   let(:null) { PuppetX::Galera::Datadir::NULL_UUID }
@@ -73,6 +74,25 @@ RSpec.describe PuppetX::Galera::Observation do
     grastate(uuid, -1)
     allow(datadir).to receive(:recover_position).and_return(PuppetX::Galera::Datadir::Position.new(uuid, 41))
     expect(seen('state_uuid', 'seqno', 'own_seqno')).to eq([uuid, 41, 41])
+  end
+
+  it_behaves_like 'a remover of unused coordinator logs' do
+    let(:data) { datadir.path }
+
+    def clean_up(name)
+      grastate(uuid, -1)
+      allow(server).to receive(:coordinator_log).and_return(name)
+      allow(datadir).to receive(:recover_position)
+      seen('seqno')
+    end
+  end
+
+  it 'does not know the last component when its record is empty, or what Galera makes of an empty one' do
+    file('mysql/galera-last-view', "my_uuid: old\n#vwbeg\nmember: old 0\n#vwend\n")
+    ['', "my_uuid: 00000000-0000-0000-0001-000000000000\n#vwbeg\nbootstrap: 0\n#vwend\n"].each do |text|
+      file('mysql/gvwstate.dat', text)
+      expect(seen('companions', 'last_view')).to eq([nil, nil])
+    end
   end
 
   it 'leaves the seqno unknown when it cannot be recovered' do
