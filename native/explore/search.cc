@@ -16,10 +16,11 @@ class Search {
  public:
   Outcome go(std::unique_ptr<Position> start, const std::function<bool(const Outcome&)>& go_on) {
     meet(std::move(start), {0, 0});
-    while (!waiting_.empty()) {
+    for (std::uint32_t number = 0; !waiting_.empty(); ++number) {
       if (!go_on(outcome_)) return finish(false);
-      auto [number, position] = std::move(waiting_.front());
+      const std::unique_ptr<Position> position = std::move(waiting_.front());
       waiting_.pop_front();
+      --outcome_.waiting;
       const std::size_t moves = position->moves(), enough = position->enough();
       // What is put off has its turn later only where one of these leads on to a position that is still to be looked at. Else it
       // might be put off for ever, in a circle.
@@ -45,7 +46,9 @@ class Search {
     origins_.push_back(origin);
     outcome_.states = origins_.size();
     for (const Fault& fault : position->faults()) note(fault, origin);
-    waiting_.emplace_back(number, std::move(position));
+    position->shrink();
+    waiting_.push_back(std::move(position));
+    ++outcome_.waiting;
     return number;
   }
 
@@ -67,7 +70,7 @@ class Search {
   Outcome outcome_;
   std::deque<Origin> origins_;                 // by the position's number
   Seen seen_;
-  std::deque<std::pair<std::uint32_t, std::unique_ptr<Position>>> waiting_;
+  std::deque<std::unique_ptr<Position>> waiting_;
   std::set<std::string> told_;
 };
 

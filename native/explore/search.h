@@ -28,6 +28,8 @@ class Position {
   [[nodiscard]] virtual std::string key() const = 0;
   [[nodiscard]] virtual const std::vector<Fault>& mishaps() const = 0;     // on the last move to here
   [[nodiscard]] virtual std::vector<Fault> faults() const = 0;             // of the position itself
+  // Called when it begins to wait for its turn. Its mishaps are not asked for again.
+  virtual void shrink() {}
   [[nodiscard]] virtual std::size_t moves() const = 0;                     // so many things may happen next
   // So many of the first ones are enough: what the others do, they can as well do after one of these, with the same outcome.
   // Asked after moves().
@@ -47,6 +49,7 @@ struct Outcome {
   std::size_t states = 0, steps = 0;
   bool finished = false;                        // nothing was left out
   std::vector<Finding> findings;                // the nearest first
+  std::size_t waiting = 0;                      // states whose moves are still to be made
 };
 
 // Goes on while `go_on` allows it, which is asked with what was found so far.

@@ -3,11 +3,12 @@
 #include <functional>
 #include <utility>
 
+#include <boost/container_hash/hash.hpp>
+
 namespace plan::explore {
 
 Seen::Entry Seen::entry_of(std::string_view text) {
-  std::uint64_t sum = 0xcbf29ce484222325;            // FNV-1a; the other part is the library's own hash
-  for (const char c : text) sum = (sum ^ static_cast<unsigned char>(c)) * 0x100000001b3;
+  const std::uint64_t sum = boost::hash_range(text.begin(), text.end());     // two unrelated hash functions
   return {std::hash<std::string_view>()(text) | 1U, static_cast<std::uint32_t>(sum ^ sum >> 32U)};
 }
 

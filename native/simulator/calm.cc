@@ -13,6 +13,7 @@ using Kind = Move::Kind;
 constexpr int kRounds = 16;                          // of agent runs
 constexpr std::size_t kSteps = 1'500;                // in all: more are a circle that does not close
 constexpr std::size_t kLooks = 12;                   // in one run, a second apart
+constexpr std::size_t kRemembered = 150'000'000;     // states with a way out, 3 GB; forgetting them only costs time
 
 // What can be done comes before waiting.
 constexpr std::array kDeeds{Kind::power_on, Kind::start_over, Kind::tell, Kind::hear, Kind::go_on, Kind::apply};
@@ -128,6 +129,7 @@ std::optional<Fault> Calm::go(WorldState& state) {
   told_ = !faults_.empty() || !ends_well;
   if (!faults_.empty()) return Fault{"calm " + faults_.front().id, "when all goes well from here: " + faults_.front().message, faults_.front().details};
   if (!ends_well) return Fault{"no way out", "there is no way out: agents run, and the cluster is not whole", world_.describe(state) + world_.messages(state)};
+  if (good_.size() > kRemembered) good_ = {};
   for (const std::string& key : way_) good_.insert(key);
   return std::nullopt;
 }

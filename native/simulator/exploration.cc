@@ -17,7 +17,8 @@ Exploration explore_all(const Plans& plans, const Bounds& bounds, const std::fun
   }
   Calm calm(world);
   Differences differences(world);
-  const SmallPosition::Shared shared{world, calm, manner.compares ? &differences : nullptr, manner.in_every_order};
+  StateStore store;
+  const SmallPosition::Shared shared{world, calm, store, manner.compares ? &differences : nullptr, manner.in_every_order};
   explore::Outcome outcome = explore::search(std::make_unique<SmallPosition>(shared, world.start(), std::vector<explore::Fault>()), go_on);
   Exploration all{outcome.states, outcome.steps, outcome.finished, {}, differences.text()};
   for (explore::Finding& finding : outcome.findings) {

@@ -1,5 +1,6 @@
 #include "simulator/explore_command.h"
 
+#include <algorithm>
 #include <charconv>
 #include <fstream>
 #include <ostream>
@@ -136,8 +137,9 @@ int explore_command(const std::vector<std::string_view>& arguments, const std::f
   std::size_t next = 1000;
   const Exploration all = explore_all(*plans, wanted.bounds, [&](const explore::Outcome& so_far) {
     if (so_far.states >= next) {
-      out << so_far.states << " states after " << static_cast<long>(seconds()) << " s, " << so_far.findings.size() << " findings\n" << std::flush;
-      next = so_far.states * 2;
+      out << so_far.states << " states after " << static_cast<long>(seconds()) << " s, " << so_far.waiting << " to be followed, "
+          << so_far.findings.size() << " findings\n" << std::flush;
+      next = so_far.states + std::min<std::size_t>(so_far.states, 10'000'000);
     }
     return seconds() < wanted.minutes * 60.0 && so_far.states < wanted.states && so_far.findings.size() < wanted.findings;
   }, {wanted.orders > 0, wanted.compare > 0});

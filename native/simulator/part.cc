@@ -55,18 +55,22 @@ std::uint32_t Part::keep(const engine::Engine& engine, const engine::Setup& setu
   const auto [number, is_new] = numbers_.insert(text);
   if (!is_new) return number;
   auto state = std::make_unique<State>();
-  state->snapshot = json::serialize(snapshot);
-  state->snapshot.shrink_to_fit();
+  state->snapshot = snapshots_.pack(json::serialize(snapshot));
   state->counts = take_counts(snapshot);
   if (state->counts != Counts()) state->but_for_counts = texts_.insert(text_of(snapshot, setup)).number;
   state->setup = setup;
   state->name = engine.state_name();
   state->names.add_from(text);
   state->unsynced = engine.unsynced();
-  if (!state->unsynced.empty()) state->batch = texts_.insert(json::serialize(snapshot.at("unsynced").at(0).at("resources"))).number;
+  if (!state->unsynced.empty()) {
+    state->batch = texts_.insert(json::serialize(snapshot.at("unsynced").at(0).at("resources"))).number;
+    auto& resources = state->unsynced.front().resources;
+    resources = batches_.try_emplace(state->batch, resources).first->second;
+  }
   state->files = engine.desired();
   std::erase_if(state->files, [](const values::Value& wanted) { return wanted.as_resource().type != "File"; });
   state->files_number = texts_.insert(json::serialize(snapshot.at("desired"))).number;
+  state->files = files_.try_emplace(state->files_number, state->files).first->second;
   state->waits_for_time = like ? like->waits_for_time : engine.next_timer().has_value();
   state->may_go_on = like ? like->may_go_on : engine.may_go_on();
   state->wants_install = engine.wants_event("install_complete");
@@ -79,7 +83,7 @@ std::vector<std::pair<std::string, std::size_t>> Part::differences() const {
   constexpr Places kPlaces{{{"variables", "$"}, {"queues", "<- "}, {"actions", "action "}, {"regions", "state "}}};
   std::map<std::string, explore::Seen> without;
   for (const auto& state : states_) {
-    json::value snapshot = json::parse(state->snapshot);
+    json::value snapshot = json::parse(snapshots_.unpack(state->snapshot));
     const auto text = [&] { return canon_.text_of(snapshot, kNow, std::chrono::milliseconds(0)) + json::serialize(snapshot.at("desired")); };
     for (const char* name : {"desired", "unsynced", "remotes"}) {
       json::value before = std::exchange(snapshot.at(name), json::array());
@@ -131,7 +135,7 @@ std::uint32_t Part::renamed(std::uint32_t state, const Renaming& renaming) {
   const std::pair key(state, renaming.code());
   const auto known = renamed_.find(key);
   if (known != renamed_.end()) return known->second;
-  std::string snapshot = of(state).snapshot;
+  std::string snapshot = snapshots_.unpack(of(state).snapshot);
   renaming.apply(snapshot);
   const engine::Setup setup = of(state).setup;
   return renamed_.emplace(key, keep(*engine(snapshot, setup), setup, &of(state))).first->second;
@@ -152,7 +156,7 @@ const Part::Reaction& Part::learn(std::uint32_t state, std::uint64_t input, cons
   });
   for (auto& [receiver, messages] : sent) reaction.sent.emplace_back(receiver, letters_.keep(std::move(messages)));
   reaction.state = keep(*from, of(state).setup);
-  return reactions_.emplace(std::pair(state, input), std::move(reaction)).first->second;
+  return *reactions_.emplace(std::pair(state, input), &learnt_.emplace_back(std::move(reaction))).first->second;
 }
 
 }  // namespace plan::simulator

@@ -3,12 +3,15 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <memory>
 #include <string>
 #include <unordered_map>
 #include <utility>
 #include <vector>
+
+#include <boost/unordered/unordered_flat_map.hpp>
 
 #include "engine/engine.h"
 #include "explore/canonical.h"
@@ -17,6 +20,7 @@
 #include "simulator/essence.h"
 #include "simulator/letters.h"
 #include "simulator/names.h"
+#include "simulator/text_store.h"
 
 namespace plan::simulator {
 
@@ -24,7 +28,7 @@ class Part {
  public:
   // What the world asks of a state.
   struct State {
-    std::string snapshot;
+    TextStore::Packed snapshot;
     engine::Setup setup;                             // its facts may be others than before
     std::string name;                                // "born"
     Names names;
@@ -55,7 +59,7 @@ class Part {
   template <class F>
   const Reaction& react(std::uint32_t state, std::uint64_t input, const F& feed) {
     const auto known = reactions_.find({state, input});
-    return known == reactions_.end() ? learn(state, input, feed) : known->second;
+    return known == reactions_.end() ? learn(state, input, feed) : *known->second;
   }
   // As it lies on the disk when the run is cut off. What only that run was told is left out already, though the next run will do
   // that: so states become one in which no more than that differed.
@@ -67,7 +71,7 @@ class Part {
   [[nodiscard]] const State& of(std::uint32_t state) const { return *states_[state]; }
   // What it waits for, a line each.
   [[nodiscard]] const std::string& waiting(std::uint32_t state) const;
-  [[nodiscard]] std::unique_ptr<engine::Engine> engine(std::uint32_t state) const { return engine(of(state).snapshot, of(state).setup); }
+  [[nodiscard]] std::unique_ptr<engine::Engine> engine(std::uint32_t state) const { return engine(snapshots_.unpack(of(state).snapshot), of(state).setup); }
   [[nodiscard]] std::size_t states() const { return states_.size(); }
   [[nodiscard]] std::size_t reactions() const { return reactions_.size(); }
   // By how many there would be fewer without a variable, a queue or an action's memory, for each of them: "$x", "x", "x()".
@@ -76,11 +80,6 @@ class Part {
   static constexpr engine::Instant kNow{std::chrono::hours(1)};
 
  private:
-  struct InputHash {
-    std::size_t operator()(const std::pair<std::uint32_t, std::uint64_t>& one) const {
-      return (one.first * 0x9e3779b97f4a7c15U) ^ (one.second * 0xbf58476d1ce4e5b9U);
-    }
-  };
   [[nodiscard]] std::unique_ptr<engine::Engine> engine(const std::string& snapshot, const engine::Setup& setup) const;
   const Reaction& learn(std::uint32_t state, std::uint64_t input, const Feed& feed);
   // An engine that was just read back does not know yet what it waits for: `like` is a state that waits for the same.
@@ -92,9 +91,12 @@ class Part {
   Letters& letters_;
   std::vector<std::unique_ptr<State>> states_;
   explore::Seen numbers_, texts_;
-  std::unordered_map<std::pair<std::uint32_t, std::uint64_t>, Reaction, InputHash> reactions_;
-  std::unordered_map<std::pair<std::uint32_t, std::uint64_t>, std::uint32_t, InputHash> renamed_;
-  std::unordered_map<std::uint32_t, std::uint32_t> cut_off_;
+  TextStore snapshots_;
+  std::unordered_map<std::uint32_t, std::vector<values::Value>> batches_, files_;     // by their numbers: states share the values
+  std::deque<Reaction> learnt_;
+  boost::unordered_flat_map<std::pair<std::uint32_t, std::uint64_t>, const Reaction*> reactions_;
+  boost::unordered_flat_map<std::pair<std::uint32_t, std::uint64_t>, std::uint32_t> renamed_;
+  boost::unordered_flat_map<std::uint32_t, std::uint32_t> cut_off_;
   mutable std::unordered_map<std::uint32_t, std::string> waiting_;
   std::unordered_map<std::string, std::uint32_t> made_;      // by the setup's parameters and facts
 };

@@ -9,6 +9,7 @@
 
 #include "explore/search.h"
 #include "simulator/small_world.h"
+#include "simulator/state_store.h"
 
 namespace plan::simulator {
 
@@ -19,25 +20,33 @@ class SmallPosition final : public explore::Position {
   struct Shared {
     SmallWorld& world;
     Calm& calm;
+    StateStore& store;
     Differences* differences;                        // or null
     bool in_every_order;                             // also where one order is enough
   };
   SmallPosition(const Shared& shared, WorldState state, std::vector<explore::Fault> mishaps)
-      : shared_(shared), state_(std::move(state)), mishaps_(std::move(mishaps)) {}
+      : shared_(shared), open_(std::make_unique<Open>(Open{std::move(state), std::move(mishaps)})) {}
 
-  [[nodiscard]] std::string key() const override { return SmallWorld::key(state_); }
-  [[nodiscard]] const std::vector<explore::Fault>& mishaps() const override { return mishaps_; }
+  [[nodiscard]] std::string key() const override { return SmallWorld::key(open().state); }
+  [[nodiscard]] const std::vector<explore::Fault>& mishaps() const override { return open().mishaps; }
   [[nodiscard]] std::vector<explore::Fault> faults() const override;
+  void shrink() override;
   [[nodiscard]] std::size_t moves() const override;
-  [[nodiscard]] std::size_t enough() const override { return enough_; }
+  [[nodiscard]] std::size_t enough() const override { return open().enough; }
   [[nodiscard]] std::unique_ptr<Position> after(std::size_t move) override;
 
  private:
+  struct Open {
+    WorldState state;
+    std::vector<explore::Fault> mishaps = {};
+    std::vector<Move> moves = {};                    // once they were asked for
+    std::size_t enough = 0;                          // the first ones of them
+  };
+  [[nodiscard]] Open& open() const;
+
   const Shared& shared_;
-  WorldState state_;
-  std::vector<explore::Fault> mishaps_;
-  mutable std::vector<Move> moves_;                  // once they were asked for
-  mutable std::size_t enough_ = 0;                   // the first ones of them
+  mutable std::unique_ptr<Open> open_;               // null while it is packed
+  StateStore::Packed packed_;
 };
 
 }  // namespace plan::simulator

@@ -365,15 +365,15 @@ void SmallWorld::rename(WorldState& state, Thing thing, std::size_t i) {
   }
 }
 
+void WorldState::Member::write(Key& key) const {
+  key.put(process, heard, told, run, runs, static_cast<std::uint8_t>(known | was_known << 1 | forgotten << 2 | excluded << 3 | posted << 4 | lost << 5));
+}
+
 std::string SmallWorld::key(const WorldState& state) {
   Key key;
   state.servers.write(key);
   key.put(state.cluster, state.epoch, state.left);
-  for (std::size_t i = 0; i < state.servers.size(); ++i) {
-    const Member& one = state.members.at(i);
-    key.put(one.process, one.heard, one.told, one.run, one.runs,
-            static_cast<std::uint8_t>(one.known | one.was_known << 1 | one.forgotten << 2 | one.excluded << 3 | one.posted << 4 | one.lost << 5));
-  }
+  for (std::size_t i = 0; i < state.servers.size(); ++i) state.members.at(i).write(key);
   return std::string(key.text());
 }
 

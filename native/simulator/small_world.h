@@ -50,6 +50,7 @@ struct WorldState {
       told = heard = 0;
       known = forgotten = false;
     }
+    void write(Key& key) const;
   };
   explicit WorldState(std::size_t count) : servers(count) {}
   void bound(const Bounds& bounds) {
