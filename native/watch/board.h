@@ -22,11 +22,12 @@ class Board {
   [[nodiscard]] std::vector<std::optional<Seen>> seen(std::chrono::milliseconds max_age) const;
   // Does somebody look at each of them?
   [[nodiscard]] bool alive(std::chrono::milliseconds within) const;
+  [[nodiscard]] bool prepares_first_run() const;   // any of the watchers
 
  private:
   struct Entry {
     std::string text;
-    std::shared_ptr<Watcher> watcher;   // none for a card that was not understood
+    std::shared_ptr<Watcher> watcher;
   };
   void take(const std::string& name, const std::string& text);
   void put(const std::string& name, Entry entry);

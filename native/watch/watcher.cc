@@ -13,6 +13,7 @@
 #include "watch/log.h"
 #include "watch/observer.h"
 #include "watch/pacing.h"
+#include "watch/puppet_agent.h"
 #include "watch/teller.h"
 
 namespace plan::watch {
@@ -21,6 +22,8 @@ namespace {
 constexpr std::chrono::milliseconds kPeriod{1000};   // of looks
 constexpr std::chrono::milliseconds kLeastPause{50};   // however much happens
 constexpr std::chrono::seconds kReplyAge{15};          // an orchestrator that went silent asks for nothing any more
+constexpr std::chrono::seconds kUntilFirstRun{2};      // for the orchestrator's first answer, and the start of that run
+constexpr std::chrono::seconds kUntilLock{15};         // for Puppet to load
 
 std::function<double()> chance() {
   return [random = std::mt19937(std::random_device{}())]() mutable {
@@ -41,7 +44,9 @@ struct Watcher::State {
   const std::string runs_file;
   const bool agent_runs;
   const Alarm alarm;
+  const Clock::time_point created = Clock::now();
   std::atomic<bool> stopping = false;
+  std::atomic<AgentState> agent = AgentState::idle;
 
   mutable std::mutex mutex;   // guards the next three
   std::optional<Seen> seen;
@@ -52,7 +57,6 @@ struct Watcher::State {
   Observer observer;
   Pacing pacing;
   Teller teller;
-  AgentState agent = AgentState::idle;
   Clock::time_point agent_changed{};
   bool counted = false;       // the run that is under way, for pacing
   Topic blind, idle;
@@ -89,6 +93,14 @@ std::optional<Seen> Watcher::seen(std::chrono::milliseconds max_age) const {
 bool Watcher::alive(std::chrono::milliseconds within) const {
   const std::lock_guard lock(state_->mutex);
   return Clock::now() <= state_->looked + within;
+}
+
+bool Watcher::prepares_first_run() const {
+  if (!state_->agent_runs || agent_state(state_->card.agent) != AgentState::idle) return false;
+  const auto age = Clock::now() - state_->created;
+  if (state_->agent == AgentState::running) return age < kUntilLock;
+  const auto told = state_->teller.told();
+  return age < kUntilFirstRun && (!told || told->reply.run);
 }
 
 void Watcher::State::run() {

@@ -68,6 +68,15 @@ TEST_F(WatcherTest, StartsOneAgentRunWhenAskedForIt) {
   EXPECT_EQ(systemd_.started().size(), 1U);
 }
 
+TEST_F(WatcherTest, PreparesItsFirstRunOnlyAsLongAsThatMayTakeTheLock) {
+  orchestrator_.ask_for_run("no member is Primary");
+  const auto watching = watcher();
+  await("agent", "running");
+  EXPECT_TRUE(watching->prepares_first_run());
+  std::ofstream(disabled_) << "{}";
+  EXPECT_FALSE(watching->prepares_first_run());
+}
+
 TEST_F(WatcherTest, StartsTheNextRunAtOnceOnlyIfTheServerServedMeanwhile) {
   const auto watching = watcher();
   const auto run_for_a_server_that_is = [&](const std::string& state) {
@@ -111,6 +120,7 @@ TEST_F(WatcherTest, LeavesADisabledAgentAlone) {
 TEST_F(WatcherTest, OnlyTellsWhereASiteWantsNoRuns) {
   settings_.agent_runs = false;
   const auto watching = watcher();
+  EXPECT_FALSE(watching->prepares_first_run());
   orchestrator_.ask_for_run("the server failed");
   for (int i = 0; i < 3; ++i) await("agent", "idle");
   EXPECT_TRUE(systemd_.started().empty());

@@ -6,6 +6,7 @@ module Lab
   # What these have in common.
   class Scenario
     AGENT_RUN = 'galera-agent-run'
+    DAEMON_DROPIN = '/etc/systemd/system/puppet.service.d/behind-lock.conf'
     # In which a watcher would have started a run.
     QUIET_SECONDS = 30
     # A run that does not help is repeated after half a minute, and then after a minute.
@@ -18,6 +19,13 @@ module Lab
       change('galera::watcher::agent_runs' => true)
       expect_ok run_together
       keep_ledger(&block)
+    end
+
+    # systemd skips the daemon if its turn comes before another run has the lock. So the outcome is not left to a race.
+    def enable_daemon_behind_lock(machine)
+      lock = machine.run('puppet', 'config', 'print', 'agent_catalog_run_lockfile').strip
+      machine.write(DAEMON_DROPIN, "[Unit]\nConditionPathExists=#{lock}\n")
+      machine.run('systemctl', 'enable', 'puppet')
     end
 
     # Of the watchers, on any member.
@@ -42,6 +50,26 @@ Lab::Scenario.define 'watched-outage', 'power goes on all members, and their wat
     expect_whole(restarts: 1..1)
     expect agent_runs.positive?, 'no watcher has started an agent run'
     note "agent runs that watchers started: #{agent_runs}"
+  end
+end
+
+Lab::Scenario.define 'watched-beside-daemon', "after a boot, the watcher's run comes before that of Puppet's daemon" do
+  with_watchers do |ledger|
+    cluster.members.each { |machine| enable_daemon_behind_lock(machine) }
+    stop_one_after_another(ledger)
+    boot(*cluster.members)
+    cluster.members.each do |machine|
+      Lab::Shell.wait_until("the end of the run on #{machine.name}", seconds: Lab::Scenario::MENDED_SECONDS) do
+        machine.run('journalctl', '-b', '-u', Lab::Scenario::AGENT_RUN).include?('Applied catalog')
+      end
+      expect machine.try('systemctl', 'is-active', 'puppet').ok?, "the daemon's turn came too early on #{machine.name}"
+    end
+    wait_until_whole
+  end
+ensure
+  cluster.members.select(&:running?).each do |machine|
+    machine.run('rm', '-f', Lab::Scenario::DAEMON_DROPIN)
+    machine.run('systemctl', 'disable', '--now', 'puppet')
   end
 end
 
