@@ -104,6 +104,8 @@ class galera::watcher (
     ~> service { 'galera-watch':
       ensure    => running,
       enable    => true,
+      # After a boot the service is still starting during the agent run that it began. That run must not wait for it.
+      status    => 'systemctl show --property=SubState galera-watch | grep -Eqx "SubState=(start|running)"',
       require   => File[$directory],
       subscribe => File[$program],
     }

@@ -61,9 +61,9 @@ bool Board::alive(std::chrono::milliseconds within) const {
   return std::all_of(entries_.begin(), entries_.end(), [&](const auto& one) { return one.second.watcher->alive(within); });
 }
 
-bool Board::prepares_first_run() const {
+bool Board::delays_daemon() const {
   const std::lock_guard lock(mutex_);
-  return std::any_of(entries_.begin(), entries_.end(), [](const auto& one) { return one.second.watcher->prepares_first_run(); });
+  return std::any_of(entries_.begin(), entries_.end(), [](const auto& one) { return one.second.watcher->delays_daemon(); });
 }
 
 std::vector<std::optional<Seen>> Board::seen(std::chrono::milliseconds max_age) const {

@@ -22,7 +22,7 @@ class Board {
   [[nodiscard]] std::vector<std::optional<Seen>> seen(std::chrono::milliseconds max_age) const;
   // Does somebody look at each of them?
   [[nodiscard]] bool alive(std::chrono::milliseconds within) const;
-  [[nodiscard]] bool prepares_first_run() const;   // any of the watchers
+  [[nodiscard]] bool delays_daemon() const;   // any of the watchers
 
  private:
   struct Entry {

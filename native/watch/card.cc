@@ -64,6 +64,8 @@ Agent read_agent(Fields& card) {
     agent.fail("command", "expected the path of a program first");
   }
   read.interval = std::chrono::seconds(std::clamp(agent.number("interval"), kLeastInterval, kLongestInterval));
+  const auto* can_wait = agent.find("daemon_can_wait");
+  read.daemon_can_wait = can_wait != nullptr && *can_wait == true;
   if (agent.error()) card.fail(*agent.error());
   return read;
 }

@@ -19,6 +19,7 @@ struct Agent {
   std::string run_lock;                  // Puppet's agent_catalog_run_lockfile
   std::string disabled_lock;             // Puppet's agent_disabled_lockfile
   std::chrono::seconds interval{1800};   // Puppet's runinterval
+  bool daemon_can_wait = false;          // the catalog does not manage Puppet's daemon, so no run waits for its start
 };
 
 struct Card {

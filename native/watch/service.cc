@@ -24,7 +24,7 @@ using std::chrono::milliseconds;
 constexpr milliseconds kFresh{3'000};            // a look on which a health check may rely
 constexpr milliseconds kStuck{30'000};           // who does not look for so long is restarted by systemd
 constexpr milliseconds kRound{10'000};           // of word to systemd; also a port that was taken is tried again
-constexpr milliseconds kLockCheck{100};          // while a first agent run loads
+constexpr milliseconds kLockCheck{100};          // while Puppet's daemon waits
 constexpr std::uint32_t kCardEvents = IN_CLOSE_WRITE | IN_MOVED_TO | IN_MOVED_FROM | IN_DELETE;
 
 Error failed(const std::string& what) { return {"service", what + ": " + std::generic_category().message(errno)}; }
@@ -58,7 +58,7 @@ class Service {
   Status run();
 
  private:
-  void let_first_run_begin(const Descriptor& stop) const;
+  void delay_daemon(const Descriptor& stop) const;
   void open_health();
   [[nodiscard]] Availability available() const;
   void tell_systemd() const;
@@ -75,7 +75,7 @@ Status Service::run() {
   if (!events) return events.error();
   if (auto read = board_.read(); !read) return read;
   open_health();
-  let_first_run_begin(stop);
+  delay_daemon(stop);
   sd_notify(0, "READY=1");
   std::array<pollfd, 2> all{{{stop.get(), POLLIN, 0}, {events->get(), POLLIN, 0}}};
   while (all[0].revents == 0) {
@@ -91,10 +91,10 @@ Status Service::run() {
 }
 
 // After a boot, systemd starts Puppet's daemon when this service is ready. The daemon's run is slower than the watcher's, and
-// would take the lock first. Waiting for the end of the run would block a catalog that manages one of the two services.
-void Service::let_first_run_begin(const Descriptor& stop) const {
+// would take the lock first. If it found the lock taken, it would skip its run.
+void Service::delay_daemon(const Descriptor& stop) const {
   pollfd signal{stop.get(), POLLIN, 0};
-  while (signal.revents == 0 && board_.prepares_first_run()) ::poll(&signal, 1, static_cast<int>(kLockCheck.count()));
+  while (signal.revents == 0 && board_.delays_daemon()) ::poll(&signal, 1, static_cast<int>(kLockCheck.count()));
 }
 
 void Service::open_health() {

@@ -22,8 +22,8 @@ namespace {
 constexpr std::chrono::milliseconds kPeriod{1000};   // of looks
 constexpr std::chrono::milliseconds kLeastPause{50};   // however much happens
 constexpr std::chrono::seconds kReplyAge{15};          // an orchestrator that went silent asks for nothing any more
-constexpr std::chrono::seconds kUntilFirstRun{2};      // for the orchestrator's first answer, and the start of that run
-constexpr std::chrono::seconds kUntilLock{15};         // for Puppet to load
+constexpr std::chrono::seconds kUntilFirstRun{2};      // for the orchestrator to hear all that boot, and to ask for a run
+constexpr std::chrono::seconds kDaemonDelay{15};       // at most, if that run has begun
 
 std::function<double()> chance() {
   return [random = std::mt19937(std::random_device{}())]() mutable {
@@ -46,7 +46,7 @@ struct Watcher::State {
   const Alarm alarm;
   const Clock::time_point created = Clock::now();
   std::atomic<bool> stopping = false;
-  std::atomic<AgentState> agent = AgentState::idle;
+  std::atomic<bool> own_run = false;   // one that this watcher started is under way
 
   mutable std::mutex mutex;   // guards the next three
   std::optional<Seen> seen;
@@ -57,6 +57,7 @@ struct Watcher::State {
   Observer observer;
   Pacing pacing;
   Teller teller;
+  AgentState agent = AgentState::idle;
   Clock::time_point agent_changed{};
   bool counted = false;       // the run that is under way, for pacing
   Topic blind, idle;
@@ -95,12 +96,12 @@ bool Watcher::alive(std::chrono::milliseconds within) const {
   return Clock::now() <= state_->looked + within;
 }
 
-bool Watcher::prepares_first_run() const {
-  if (!state_->agent_runs || agent_state(state_->card.agent) != AgentState::idle) return false;
+bool Watcher::delays_daemon() const {
+  const Agent& agent = state_->card.agent;
+  const bool unlocked = agent_state(agent) == AgentState::idle;
   const auto age = Clock::now() - state_->created;
-  if (state_->agent == AgentState::running) return age < kUntilLock;
-  const auto told = state_->teller.told();
-  return age < kUntilFirstRun && (!told || told->reply.run);
+  if (state_->own_run) return age < kDaemonDelay && (unlocked || agent.daemon_can_wait);
+  return state_->agent_runs && unlocked && age < kUntilFirstRun;
 }
 
 void Watcher::State::run() {
@@ -136,6 +137,7 @@ void Watcher::State::note_agent(AgentState now) {
   if (now == agent) return;
   if (agent == AgentState::running) {
     pacing.ended(Clock::now());
+    own_run = false;
     counted = false;
   }
   agent = now;
@@ -183,6 +185,7 @@ void Watcher::State::start_agent(const std::string& reason, Clock::time_point no
   }
   say(Level::info, "an agent run begins, because the orchestrator asks for it: " + reason);
   note_agent(AgentState::running);
+  own_run = true;
 }
 
 void Watcher::State::restore() {

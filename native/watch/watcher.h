@@ -33,8 +33,8 @@ class Watcher {
   [[nodiscard]] std::optional<Seen> seen(std::chrono::milliseconds max_age) const;
   // Has it looked within this time, whether or not there was something to be seen?
   [[nodiscard]] bool alive(std::chrono::milliseconds within) const;
-  // In its first seconds: may an agent run of its own be about to take Puppet's lock?
-  [[nodiscard]] bool prepares_first_run() const;
+  // In its first seconds: should Puppet's daemon wait for an agent run of this watcher?
+  [[nodiscard]] bool delays_daemon() const;
 
  private:
   struct State;

@@ -36,6 +36,14 @@ RSpec.describe PuppetX::Plan::WatchCard do
       expect(File.executable?(read['agent']['command'].first)).to be(true)
     end
 
+    it "lets Puppet's daemon wait for a run only if the catalog does not manage it" do
+      answers = %w[cron puppet puppet.service].map do |name|
+        apply("#{manifest}\nservice { 'agent': name => '#{name}', provider => base }")
+        read['agent']['daemon_can_wait']
+      end
+      expect(answers).to eq([true, false, false])
+    end
+
     it 'names the cluster that the process is in, whatever the manifest says now' do
       FakeSession.prepare(status: { 'cluster' => 'cluster_2' })
       apply(manifest)

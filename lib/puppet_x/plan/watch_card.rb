@@ -58,7 +58,11 @@ module PuppetX
       def agent
         { 'command' => [*quickly, program, 'agent', '--onetime', '--no-daemonize', '--no-splay', *identity],
           'run_lock' => Puppet[:agent_catalog_run_lockfile], 'disabled_lock' => Puppet[:agent_disabled_lockfile],
-          'interval' => Puppet[:runinterval] }
+          'interval' => Puppet[:runinterval], 'daemon_can_wait' => !manages_daemon? }
+      end
+
+      def manages_daemon?
+        @host.catalog.resources.any? { |one| one.type == :service && one[:name].delete_suffix('.service') == 'puppet' }
       end
 
       def quickly

@@ -22,9 +22,10 @@ class WatcherTest : public testing::Test {
 
   WatcherTest() { std::ofstream(settings_.released) << ""; }
 
-  std::unique_ptr<Watcher> watcher() {
+  std::unique_ptr<Watcher> watcher(bool daemon_can_wait = false) {
     Card card = orchestrator_.card();
     card.agent = {.command = {"/usr/bin/puppet", "agent"}, .run_lock = directory_.file("run"), .disabled_lock = disabled_};
+    card.agent.daemon_can_wait = daemon_can_wait;
     return std::make_unique<Watcher>(card, "member", settings_);
   }
   // The calls until one says this; returns its time.
@@ -68,13 +69,24 @@ TEST_F(WatcherTest, StartsOneAgentRunWhenAskedForIt) {
   EXPECT_EQ(systemd_.started().size(), 1U);
 }
 
-TEST_F(WatcherTest, PreparesItsFirstRunOnlyAsLongAsThatMayTakeTheLock) {
+TEST_F(WatcherTest, DelaysAManagedDaemonOnlyWhileItCouldTakeTheLock) {
   orchestrator_.ask_for_run("no member is Primary");
   const auto watching = watcher();
   await("agent", "running");
-  EXPECT_TRUE(watching->prepares_first_run());
+  EXPECT_TRUE(watching->delays_daemon());
   std::ofstream(disabled_) << "{}";
-  EXPECT_FALSE(watching->prepares_first_run());
+  EXPECT_FALSE(watching->delays_daemon());
+}
+
+TEST_F(WatcherTest, DelaysAnyOtherDaemonUntilItsRunEnds) {
+  orchestrator_.ask_for_run("no member is Primary");
+  const auto watching = watcher(true);
+  await("agent", "running");
+  std::ofstream(disabled_) << "{}";
+  EXPECT_TRUE(watching->delays_daemon());
+  systemd_.end_of(systemd_.started().at(0).unit);
+  await("agent", "disabled");
+  EXPECT_FALSE(watching->delays_daemon());
 }
 
 TEST_F(WatcherTest, StartsTheNextRunAtOnceOnlyIfTheServerServedMeanwhile) {
@@ -120,7 +132,7 @@ TEST_F(WatcherTest, LeavesADisabledAgentAlone) {
 TEST_F(WatcherTest, OnlyTellsWhereASiteWantsNoRuns) {
   settings_.agent_runs = false;
   const auto watching = watcher();
-  EXPECT_FALSE(watching->prepares_first_run());
+  EXPECT_FALSE(watching->delays_daemon());
   orchestrator_.ask_for_run("the server failed");
   for (int i = 0; i < 3; ++i) await("agent", "idle");
   EXPECT_TRUE(systemd_.started().empty());

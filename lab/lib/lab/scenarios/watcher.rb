@@ -24,8 +24,17 @@ module Lab
     # systemd skips the daemon if its turn comes before another run has the lock. So the outcome is not left to a race.
     def enable_daemon_behind_lock(machine)
       lock = machine.run('puppet', 'config', 'print', 'agent_catalog_run_lockfile').strip
-      machine.write(DAEMON_DROPIN, "[Unit]\nConditionPathExists=#{lock}\n")
+      was_locked = "test -e #{lock} || journalctl -b -u #{AGENT_RUN} | grep -q Applied"
+      machine.write(DAEMON_DROPIN, "[Service]\nExecCondition=/bin/sh -c '#{was_locked}'\n")
       machine.run('systemctl', 'enable', 'puppet')
+    end
+
+    # What the unit has logged since the boot, as soon as that matches.
+    def await_journal(machine, unit, pattern)
+      Shell.wait_until("#{pattern.source} from #{unit} on #{machine.name}", seconds: MENDED_SECONDS, every: 0.5) do
+        journal = machine.run('journalctl', '-b', '-u', unit)
+        journal if journal.match?(pattern)
+      end
     end
 
     # Of the watchers, on any member.
@@ -59,10 +68,10 @@ Lab::Scenario.define 'watched-beside-daemon', "after a boot, the watcher's run c
     stop_one_after_another(ledger)
     boot(*cluster.members)
     cluster.members.each do |machine|
-      Lab::Shell.wait_until("the end of the run on #{machine.name}", seconds: Lab::Scenario::MENDED_SECONDS) do
-        machine.run('journalctl', '-b', '-u', Lab::Scenario::AGENT_RUN).include?('Applied catalog')
-      end
-      expect machine.try('systemctl', 'is-active', 'puppet').ok?, "the daemon's turn came too early on #{machine.name}"
+      run = await_journal(machine, Lab::Scenario::AGENT_RUN, /Applied catalog/)
+      expect !run.include?('Service[galera-watch]'), "the run waited for its own watcher on #{machine.name}"
+      daemon = await_journal(machine, 'puppet', /Applied catalog|already in progress|skipped/i)
+      expect daemon.include?('Starting Puppet client'), "the daemon's turn came too early on #{machine.name}"
     end
     wait_until_whole
   end
