@@ -102,12 +102,16 @@ module Lab
     def by_killed(machines, ledger)
       ledger.keep do
         ledger.wait_for_rows(TwoClusters::ROWS)
-        Shell.in_parallel(machines) do |machine|
-          machine.write("run/systemd/system/#{Settings::MARIADB_UNIT}.d/99-stays-dead.conf", "[Service]\nRestart=no\n")
-          machine.run('systemctl', 'daemon-reload')
-        end
+        Shell.in_parallel(machines) { |machine| forbid_restarts(machine) }
         Shell.in_parallel(machines) { |machine| machine.run('systemctl', 'kill', '-s', 'KILL', Settings::MARIADB_UNIT) }
       end
+    end
+
+    def forbid_restarts(machine)
+      machine.write("etc/systemd/system/#{Settings::MARIADB_UNIT}.d/99-stays-dead.conf", "[Service]\nRestart=no\n")
+      machine.run('systemctl', 'daemon-reload')
+      setting = machine.run('systemctl', 'show', '--property=Restart', Settings::MARIADB_UNIT).strip
+      raise Error, "systemd would restart the server of #{machine.name}: #{setting}" unless setting == 'Restart=no'
     end
 
     def by_split(machines, ledger)
