@@ -164,6 +164,9 @@ Watcher::Clock::time_point Watcher::State::start_agent_when_due() {
   if (agent == AgentState::running) count_run(reason, now);
   if (agent != AgentState::idle || told->asked < agent_changed) return Clock::time_point::max();
   const auto due = pacing.next(reason, now);
+  if (due > now + kPeriod) {
+    idle.say(Level::info, "an agent run is needed, but is delayed because of recent runs ('puppet agent -t' starts one now): " + reason);
+  }
   if (now >= due) start_agent(reason, now);
   return now >= due ? Clock::time_point::max() : due;
 }

@@ -41,6 +41,7 @@ module Lab
       results = @outages.to_h do |outage|
         [outage, (1..@rounds).map do |round|
           Shell.say "#{outage}, round #{round} of #{@rounds}"
+          forget_runs
           { hand: by_hand(outage), alone: alone(outage) }
         end]
       end
@@ -54,6 +55,13 @@ module Lab
     def start_daemons
       @clusters.agents.each { |machine| machine.run('systemctl', 'enable', '--now', 'puppet') }
       await_agents
+    end
+
+    # A watcher allows ten runs in ten minutes, and these outages come faster.
+    def forget_runs
+      Shell.in_parallel(@clusters.agents) do |machine|
+        machine.run('sh', '-c', 'rm -f /run/galera-watch/*.runs && systemctl restart galera-watch')
+      end
     end
 
     def await_agents

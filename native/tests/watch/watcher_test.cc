@@ -113,8 +113,11 @@ TEST_F(WatcherTest, DoesNotBeginAnewWhenItIsStartedAgain) {
   await("agent", "running");
   watching.reset();
   systemd_.end_of(systemd_.started()[0].unit);
+  testing::internal::CaptureStderr();
   watching = watcher();
   for (int i = 0; i < 3; ++i) await("agent", "idle");
+  watching.reset();
+  EXPECT_THAT(testing::internal::GetCapturedStderr(), testing::HasSubstr("delayed because of recent runs"));
   EXPECT_EQ(systemd_.started().size(), 1U);
 }
 
