@@ -4,7 +4,7 @@
 - mistake: members are not asked to hold
   world: members=2 outages=1 rows=0 formed=1 runs=1 surprises=0
   file: plans/cluster/outage.plan
-  text: "$round -> * $those.map |$_, $one| { $one.host.round }"
+  text: "$round -> * not_asked().map |$_, $one| { $one.host.round }"
   instead: "'nobody is asked' -> drain"
 
 - mistake: who joins while the members hold is not asked to hold
@@ -34,25 +34,25 @@
 - mistake: a cluster that was not formed here is held only when all of its members have data
   world: members=2 outages=1 disks=1 rows=0 formed=2 runs=1 surprises=0
   file: plans/cluster/outage.plan
-  text: "(all_have_data() or (may_be_known_elsewhere() and somebody_has_data()))"
+  text: "(all_have_data() or (($adopt or $losses.heard > 0) and somebody_has_data()))"
   instead: "all_have_data()"
 
 - mistake: whoever has no role when the cluster is started counts as one that was there
   world: members=2 outages=1 exclusions=1 rows=2 formed=1 runs=1 surprises=0
   file: plans/cluster/evidence.plan
-  text: "[$name, $one + { unproven => true, missed => $start }]"
+  text: "[$name, $one + { unproven => true, missed => if $seqno != undef { { seqno => $seqno, invocation => $one.invocation } } }]"
   instead: "[$name, $one]"
 
 - mistake: rows that only an excluded member has are kept when it comes back
   world: members=2 outages=1 exclusions=1 rows=2 formed=1 runs=1 surprises=0
   file: plans/host/membership.plan
-  text: "$seen != undef and has_own_rows($seen) and !other_primaries().empty"
+  text: "$seen and has_own_rows($seen) and !other_primaries().empty"
   instead: "false"
 
 - mistake: an excluded member is waited for if it was Primary with the others
   world: members=2 outages=0 exclusions=1 rows=0 formed=3 runs=1 surprises=0
   file: plans/cluster/evidence.plan
-  text: "$view - $nodes.filter |$_, $one| { $one.left == true and $one.role == undef }.size"
+  text: "$view - $nodes.filter |$_, $one| { $one.left and $one.role == undef }.size"
   instead: "$view"
 
 - mistake: an excluded member that joined the others by itself is taken for another cluster
@@ -70,13 +70,13 @@
 - mistake: the cluster is started while an excluded member may run
   world: members=2 outages=0 cuts=1 exclusions=1 rows=0 runs=3 surprises=0
   file: plans/cluster/members.plan
-  text: "$one.role == undef and $one.host != undef }"
+  text: "$one.role == undef and $one.host }"
   instead: "false }"
 
 - mistake: a grant is used without asking whether other servers run
   world: members=2 outages=0 cuts=1 exclusions=1 rows=0 runs=3 surprises=0
   file: plans/host/starts.plan
-  text: "peers       => addresses_of_others($map) + silent($g),"
+  text: "peers       => addresses_of_others($map) + $g.silent.lest || { [] },"
   instead: "peers       => [],"
 
 - mistake: a first cluster is made though the orchestrator has forgotten whether there is one
@@ -86,24 +86,24 @@
   instead: "$was_born and memory_lost_at() > $losses.overcome"
   also:
     - file: plans/cluster/grants.plan
-      text: "} elsif $losses.heard > 0 and !all_have_spoken() {"
+      text: "} elsif $losses.heard > 0 and (absent() > 0 or reported().size < members().size) {"
       instead: "} elsif false {"
 
 - mistake: after a loss of the orchestrator's store one report is enough for a first cluster
   world: members=2 outages=0 losses=1 rows=0 runs=1 surprises=0
   file: plans/cluster/evidence.plan
-  text: "memory_lost_at() == $losses.heard and unheard().empty and members().size >= $cluster_size - gone()"
+  text: "memory_lost_at() == $losses.heard and unheard().empty and absent() <= 0"
   instead: "memory_lost_at() == $losses.heard and unheard().empty"
   also:
     - file: plans/cluster/grants.plan
-      text: "} elsif $losses.heard > 0 and !all_have_spoken() {"
+      text: "} elsif $losses.heard > 0 and (absent() > 0 or reported().size < members().size) {"
       instead: "} elsif false {"
 
 - mistake: a grant is never withdrawn
   world: members=2 outages=0 cuts=1 forgets=1 rows=0 formed=3 runs=1 surprises=0
   file: plans/cluster/grants.plan
-  text: "_ <- state granted where $right != undef and !is_still_right()"
-  instead: "_ <- state granted where $right != undef and !is_still_right() and false"
+  text: "_ <- state granted where $right and !is_still_right()"
+  instead: "_ <- state granted where $right and !is_still_right() and false"
 
 - mistake: a grant that was armed for a run that is over is not armed again
   world: members=2 outages=0 breaks=1 rows=0 runs=2 surprises=0
@@ -126,23 +126,23 @@
 - mistake: a grant that was not used is not given back
   world: members=2 outages=0 cuts=1 rows=0 runs=3 surprises=0
   file: plans/host/starts.plan
-  text: "$result['data']['grant'] -> $orchestrator.returned_grants"
-  instead: "$result['data']['grant'] -> drain"
+  text: "$result.data.grant -> $orchestrator.returned_grants"
+  instead: "$result.data.grant -> drain"
 
 - mistake: a member that gave back its grant is not held again
   world: members=2 outages=0 cuts=1 rows=0 runs=3 surprises=0
   file: plans/host/starts.plan
-  text: "if $seen['state_uuid'] == undef and !$seen['held'] {"
+  text: "if !$seen.state_uuid and !$seen.held {"
   instead: "if false {"
   also:
     - file: plans/leader.plan
-      text: "and let_go()"
+      text: "and is_empty()"
       instead: "and false"
 
 - mistake: a member that forgot its grant is not held again
   world: members=2 outages=0 cuts=1 forgets=1 rows=0 runs=1 surprises=0
   file: plans/leader.plan
-  text: "and let_go()"
+  text: "and is_empty()"
   instead: "and false"
 
 - mistake: a member that lost its state does not get its grant again
@@ -154,11 +154,11 @@
 - mistake: the leader does not join a cluster that lives
   world: members=2 outages=1 rows=1 formed=1 runs=1 surprises=0
   file: plans/host/starts.plan
-  text: "when is_follower() or (is_leader() and (was_in_cluster() or $the_outlook['history'] != undef or !other_primaries().empty))"
+  text: "when is_follower() or (is_leader() and ($seen.dig('state_uuid') or $the_outlook.history or !other_primaries().empty))"
   instead: "when is_follower()"
 
 - mistake: a server that does not find the others never gives up
   world: members=2 outages=0 cuts=1 disks=1 rows=0 formed=1 runs=1 surprises=0
   file: plans/host/looks.plan
-  text: "gave_up              => !$data['running'] or $data['without_primary'] >= looks_to_give($data),"
-  instead: "gave_up              => !$data['running'],"
+  text: "!$data.running or $data.without_primary >= $patience,"
+  instead: "!$data.running,"

@@ -239,12 +239,12 @@ TEST_P(DecisionMutant, IsCaught) {
 }
 
 constexpr std::array kMutants{
-    Mutant{"who does not answer is not waited for", "$report == undef or $report['round'] != $round or", "$report != undef and $report['round'] == $round and"},
-    Mutant{"evidence of another round counts", "$report['round'] != $round or ", ""},
-    Mutant{"a member that does not hold counts", "or !holds($report)", ""},
-    Mutant{"the state UUID is not compared", "state_uuids().size > 1 or (state_uuids().size == 1 and $data.uuid != undef and state_uuids()[0] != $data.uuid)", "false"},
-    Mutant{"any history of its own is good", "or (state_uuids().size == 1 and $data.uuid != undef and state_uuids()[0] != $data.uuid)", ""},
-    Mutant{"the highest position ever heard of is forgotten", "newest_position() < highest_of(state_uuids()[0])", "false"},
+    Mutant{"who does not answer is not waited for", "!holds_now($one.report)", "$one.report and $one.report.round == $round and !holds($one.report)"},
+    Mutant{"evidence of another round counts", "$report.round == $round and ", ""},
+    Mutant{"a member that does not hold counts", "and holds($report)", ""},
+    Mutant{"the state UUID is not compared", "state_uuids().size > 1 or ($history and $data.uuid and $history != $data.uuid)", "false"},
+    Mutant{"any history of its own is good", "or ($history and $data.uuid and $history != $data.uuid)", ""},
+    Mutant{"the highest position ever heard of is forgotten", "newest_position() < highest_of($history)", "false"},
     Mutant{"who does not know its position does not count", "!without_position().empty", "false"},
     Mutant{"a fixed master", "position_of($one.report) == newest_position() }", "true }"},
     Mutant{"the oldest data wins", "position_of($one.report) }.max", "position_of($one.report) }.min"},
