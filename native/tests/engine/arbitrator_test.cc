@@ -5,23 +5,45 @@ namespace plan::engine::test {
 namespace {
 
 using testing::ElementsAre;
+using testing::HasSubstr;
 using testing::IsEmpty;
 
 class Arbitrator : public ClusterRoom {
  protected:
   Arbitrator() {
     for (const char* name : {"db1", "db2"}) add(name);
-    members.emplace("garb", std::make_unique<Actor>(shipped_bundle("galera::arbitrator"), "Galera::Arbitrator[a]",
-                                                    R"({"cluster": "c", "host": "garb", "address": "10.0.0.9"})", "garb"));
-    Actor& garb = *members.at("garb");
-    exchange(garb.start(), "garb");
-    exchange(garb.step(EventPosted{"install_complete", {}, "Event[install_complete]"}), "garb");
+    registers();
+    exchange(members.at("garb")->step(EventPosted{"install_complete", {}, "Event[install_complete]"}), "garb");
     catalog_is_done("garb");
     for (const char* name : {"garb", "db2", "db1", "db2", "garb"}) apply(name);
   }
-  void comes_back(const std::string& name, int seqno) {
-    databases[name] = {false, true, data(kOne, seqno) + R"(, "held": false)"};
+  // The arbitrator gets its role. It does not report before its catalog has installed garbd.
+  void registers() {
+    members["garb"] = std::make_unique<Actor>(shipped_bundle("galera::arbitrator"), "Galera::Arbitrator[a]",
+                                              R"({"cluster": "c", "host": "garb", "address": "10.0.0.9"})", "garb");
+    exchange(members.at("garb")->start(), "garb");
+  }
+  void comes_back(const std::string& name, int seqno, const std::string& uuid = kOne) {
+    databases[name] = {false, true, data(uuid, seqno) + R"(, "held": false)"};
     run(name);
+  }
+  // After an outage the members report these state UUIDs; an empty one stands for no data.
+  void stops_with(const std::string& of_db1, const std::string& of_db2) {
+    for (const char* name : {"db1", "db2"}) {
+      databases[name].more = data(kOne, 100);
+      run(name);
+    }
+    last.clear();
+    for (const char* name : {"db1", "db2"}) databases[name].synced = false;
+    comes_back("db1", of_db1.empty() ? -1 : 105, of_db1);
+    comes_back("db2", of_db2.empty() ? -1 : 7, of_db2);
+    apply("db1");
+  }
+  // What the cluster answers to `puppet galera bootstrap`
+  std::string start_with(const std::string& name) {
+    const Effects effects = cluster.step(Ordered{"accepted_losses", values::Value::string(name), "root"});
+    exchange(effects, "puppet");
+    return effects.refused ? "refused: " + effects.refused->message : values::to_string(effects.answers.at(0));
   }
 };
 
@@ -29,13 +51,13 @@ TEST_F(Arbitrator, HasARoleAndAServiceAndNoData) {
   EXPECT_EQ(members.at("garb")->variable("the_role"), "2");
   EXPECT_TRUE(emitted("garb", "Service"));
   const std::string content = json_of(*last["garb"].at("File").as_resource().parameters.as_hash().find("content"));
-  EXPECT_THAT(content, testing::HasSubstr(R"(GALERA_NODES=\"10.0.0.1:4567 10.0.0.2:4567\")"));
-  EXPECT_THAT(content, testing::HasSubstr("socket.ssl_key=/run/credentials/garb.service/member.pem"));
+  EXPECT_THAT(content, HasSubstr(R"(GALERA_NODES=\"10.0.0.1:4567 10.0.0.2:4567\")"));
+  EXPECT_THAT(content, HasSubstr("socket.ssl_key=/run/credentials/garb.service/member.pem"));
   EXPECT_EQ(last["garb"].at("Galera_certificate").as_resource().parameters.as_hash().find("user")->as_string(), "root");
   EXPECT_FALSE(emitted("garb", "Galera_member"));
   for (const char* name : {"db1", "db2"}) {
     const std::string settings = json_of(*last[name].at("File").as_resource().parameters.as_hash().find("content"));
-    EXPECT_THAT(settings, testing::Not(testing::HasSubstr("10.0.0.9"))) << name;
+    EXPECT_THAT(settings, testing::Not(HasSubstr("10.0.0.9"))) << name;
     EXPECT_THAT(members.at(name)->engine().waiting(), IsEmpty()) << name;
   }
   EXPECT_THAT(cluster.letters(), IsEmpty());
@@ -72,7 +94,7 @@ TEST_F(Arbitrator, MayAnswerWhenItWasExcluded) {
   databases["garb"] = {false, true, R"(, "running": true, "held": false)"};
   run("garb");
   run("garb");
-  EXPECT_THAT(of_nodes("role"), testing::HasSubstr("garb"));
+  EXPECT_THAT(of_nodes("role"), HasSubstr("garb"));
   EXPECT_FALSE(emitted("garb", "Galera_member"));
   EXPECT_EQ(part("turn", "number"), "0");
 }
@@ -85,6 +107,34 @@ TEST_F(Arbitrator, FindsTheOthersAgainWhenItWasLeftAlone) {
   run("garb");
   ASSERT_TRUE(emitted("garb", "Exec"));
   EXPECT_EQ(last["garb"].at("Exec").as_resource().title, "systemctl restart garb");
+}
+
+TEST_F(Arbitrator, ThatHasNotReportedDoesNotHideTwoHistories) {
+  registers();
+  stops_with(kOne, kOther);
+  EXPECT_THAT(cluster.letters(), IsEmpty());
+  const auto waiting = cluster.engine().waiting();
+  ASSERT_THAT(waiting, testing::SizeIs(1));
+  EXPECT_THAT(waiting[0].text(), HasSubstr("starts with: db1 has " + std::string(kOne) + ", db2 has " + kOther + "; that of cluster"));
+}
+
+TEST_F(Arbitrator, ThatHasNotReportedDoesNotPreventAStartWithALoss) {
+  registers();
+  stops_with(kOne, "");
+  EXPECT_THAT(start_with("db1"), HasSubstr("rows that only these have are lost: db2, without data; the highest position"));
+  apply("db1");
+  EXPECT_THAT(cluster.states(), ElementsAre("born"));
+}
+
+TEST_F(Arbitrator, GetsNoGrantWhenNoMemberHasData) {
+  stops_with("", "");
+  EXPECT_EQ(start_with("garb"), "refused: garb is an arbitrator, and has no database server: name one of db1, db2");
+  EXPECT_THAT(cluster.states(), ElementsAre("stopped"));
+}
+
+TEST_F(Arbitrator, IsNotListedAmongTheDataToChooseFrom) {
+  stops_with(kOther, "");
+  EXPECT_THAT(cluster.engine().waiting().at(0).text(), HasSubstr("db1 has " + std::string(kOther) + ", db2 has no state UUID; that of cluster"));
 }
 
 }  // namespace
