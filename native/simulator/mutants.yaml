@@ -102,14 +102,14 @@
 - mistake: a grant is never withdrawn
   world: members=2 outages=0 cuts=1 forgets=1 rows=0 formed=3 runs=1 surprises=0
   file: plans/cluster/grants.plan
-  text: "_ <- state granted where $right and !is_still_right()"
-  instead: "_ <- state granted where $right and !is_still_right() and false"
+  text: "_ <- state granted where $right and !grantee_may_start()"
+  instead: "_ <- state granted where $right and !grantee_may_start() and false"
 
 - mistake: a grant that was armed for a run that is over is not armed again
   world: members=2 outages=0 breaks=1 rows=0 runs=2 surprises=0
   file: plans/cluster/grants.plan
-  text: "_ <- state granted, armed where is_still_right()"
-  instead: "_ <- state granted where is_still_right()"
+  text: "_ <- state granted, armed where grantee_may_start()"
+  instead: "_ <- state granted where grantee_may_start()"
 
 - mistake: a grant that was used, and whose cluster is gone, stays
   world: members=2 outages=0 cuts=1 rows=0 formed=3 runs=1 surprises=0

@@ -239,7 +239,7 @@ TEST_P(DecisionMutant, IsCaught) {
 }
 
 constexpr std::array kMutants{
-    Mutant{"who does not answer is not waited for", "!holds_now($one.report)", "$one.report and $one.report.round == $round and !holds($one.report)"},
+    Mutant{"who does not answer is not waited for", "!is_held_for_round($one.report)", "$one.report and $one.report.round == $round and !holds($one.report)"},
     Mutant{"evidence of another round counts", "$report.round == $round and ", ""},
     Mutant{"a member that does not hold counts", "and holds($report)", ""},
     Mutant{"the state UUID is not compared", "state_uuids().size > 1 or ($history and $data.uuid and $history != $data.uuid)", "false"},

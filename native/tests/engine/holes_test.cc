@@ -90,7 +90,7 @@ void PrintTo(const Hole& hole, std::ostream* to) { *to << hole.tool << ": " << h
 // Who asks has stopped, and that is enough; what the others said last is forgotten.
 const std::vector<Edit> kSilenceIsAbsence{
     {"cluster/outage.plan", "members().all |$_, $one| { gave_up($one) }", "reported().any |$_, $one| { $one.report['state_uuid'] != undef and !$one.report['running'] }"},
-    {"cluster/outage.plan", "!holds_now($one.report)", "$one.report['round'] == $round and !holds($one.report)"},
+    {"cluster/outage.plan", "!is_held_for_round($one.report)", "$one.report['round'] == $round and !holds($one.report)"},
     {"cluster/outage.plan", "state born where primaries().empty", "state born"},
     {"cluster/outage.plan", "state born where all_gave_up()", "state born where $round == 0 and all_gave_up()"},
     {"cluster/grants.plan", "memory_in_doubt() or !primaries().empty", "memory_in_doubt()"},

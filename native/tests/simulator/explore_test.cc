@@ -59,7 +59,7 @@ TEST(Names, ChangeNothingButTheNamesOfOneMembersRuns) {
 // Each shows only when a run ends between two messages: an action that fails, and one that never comes.
 const std::vector<Change> kMistakes{
     {"plans/cluster/grants.plan", "$last_start = $last_start + { run => $use.nonce }", "fail('armed again')"},
-    {"plans/cluster/grants.plan", "_ <- state granted, armed where is_still_right()", "_ <- state granted where is_still_right()"},
+    {"plans/cluster/grants.plan", "_ <- state granted, armed where grantee_may_start()", "_ <- state granted where grantee_may_start()"},
 };
 
 std::set<std::string> faults_of(const Plans& plans, const Bounds& bounds, bool in_every_order, std::size_t& states) {
