@@ -209,6 +209,24 @@ RSpec.describe 'a run with a plan process' do
     Puppet::Type.rmtype(:spec_look)
   end
 
+  it 'gives the plan the data of a skipped resource only if its type has some for that case' do
+    Puppet::Type.newtype(:spec_look) do
+      newparam(:name) { isnamevar }
+      define_method(:plan_data) { 'evaluated' }
+    end
+    Puppet::Type.newtype(:spec_start) do
+      newparam(:name) { isnamevar }
+      define_method(:plan_data_if_skipped) { 'not started' }
+    end
+    behind = %w[Spec_look Spec_start].map { |type| resource(type, 'x', 'require' => ref('Exec', '/bin/false')) }
+    FakeSession.prepare(script: [batch(1, resource('Exec', '/bin/false'), *behind)])
+    told = apply(manifest).session.told(:synced).first[2]
+    expect(told.drop(1).map { |result| result.values_at('skipped', 'data') })
+      .to eq([[true, nil], [true, 'not started']])
+  ensure
+    %i[spec_look spec_start].each { |type| Puppet::Type.rmtype(type) }
+  end
+
   it 'tells the plan how the catalog ended' do
     run = apply(<<~PUPPET + manifest)
       file { '#{path('x')}': content => 'x' }

@@ -52,6 +52,9 @@ Puppet::Type.newtype(:galera_bootstrap) do
     provider.plan_data
   end
 
+  # The cluster waits until it knows whether the grant was used, and a killed run may have used it before this one.
+  alias_method :plan_data_if_skipped, :plan_data
+
   newparam(:name, namevar: true) do
     desc 'Any unique name.'
   end

@@ -177,7 +177,7 @@ module PuppetX
         return unevaluated(entry) if entry.error || status.nil?
 
         how(status, @traversal.statuses(entry.resource))
-          .merge('reference' => entry.reference, 'data' => status.skipped ? nil : data(entry))
+          .merge('reference' => entry.reference, 'data' => data(entry, skipped: status.skipped))
       end
 
       # +statuses+: of the resource and of all that it generated. What happens in a folder happens to it.
@@ -198,12 +198,13 @@ module PuppetX
         blocked = entry.error.nil? && entry.resource.suitable?
         { 'reference' => entry.reference, 'changed' => false, 'failed' => !blocked, 'skipped' => blocked ? true : false,
           'noop' => false, 'messages' => [blocked ? 'skipped: what it requires was not evaluated' : message],
-          'data' => nil }
+          'data' => blocked ? data(entry, skipped: true) : nil }
       end
 
-      # What the provider says to the plan.
-      def data(entry)
-        entry.resource.respond_to?(:plan_data) ? RichData.encode(entry.resource.plan_data) : nil
+      # What the provider says to the plan. Few have anything to say about a resource that was not evaluated.
+      def data(entry, skipped:)
+        question = skipped ? :plan_data_if_skipped : :plan_data
+        entry.resource.respond_to?(question) ? RichData.encode(entry.resource.public_send(question)) : nil
       rescue StandardError => e
         @host.err("#{entry.reference} has no result for the plan: #{e.message}")
         nil

@@ -30,6 +30,14 @@ RSpec.describe 'The type galera_bootstrap' do
     expect(unit).to have_received(:start).once
   end
 
+  it 'says whether an earlier run has used the grant when it is skipped' do
+    skipped = -> { resource(:galera_bootstrap, { grant: 'g1', nonce: 'n', boot_id: boot_id }).plan_data_if_skipped }
+    expect(skipped.call).to include('grant' => 'g1', 'started' => false, 'reason' => /the start was skipped/)
+    start_well
+    bootstrap
+    expect(skipped.call).to include('grant' => 'g1', 'started' => true)
+  end
+
   describe 'with data of a cluster' do
     before do
       File.write(File.join(directory, 'grastate.dat'), "uuid: #{boot_id}\nseqno: 5\nsafe_to_bootstrap: 0\n")

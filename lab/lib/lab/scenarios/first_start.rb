@@ -45,6 +45,17 @@ Lab::Scenario.define 'first-start-fails-late', 'the first start fails after Gale
   expect_whole(restarts: 0..1)
 end
 
+Lab::Scenario.define 'settings-unwritable', 'the file of settings cannot be written: the grant is returned' do
+  fresh_cluster('member_parameters' => { 'wait' => Lab::Scenario::SHORT_WAIT })
+  file = '/etc/mysql/mariadb.conf.d/80-galera.cnf'
+  cluster.members.each { |machine| machine.run('mkdir', '-p', "#{file}/in-the-way") }
+  expect_named(run_together, 'the start was skipped')
+  cluster.members.each { |machine| machine.run('rm', '-r', file) }
+  change({})
+  expect_ok run_together
+  expect_whole(restarts: 0..1)
+end
+
 Lab::Scenario.define 'corrected-under-a-living-cluster', 'a failed member starts with the corrected setting' do
   with_ledger do |ledger|
     ledger.wait_for_rows(10)

@@ -225,6 +225,6 @@ Puppet::Type.type(:galera_bootstrap).provide(:mariadb) do
     return @reason if @reason || @outcome
     return 'the start by this grant was interrupted' if state.grant_used?(resource[:grant])
 
-    'not evaluated: the run is a simulation (noop) or the resource was skipped'
+    'the start was skipped, because of an earlier error in this run or because the run is a simulation (noop)'
   end
 end
