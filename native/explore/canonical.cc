@@ -44,6 +44,9 @@ class Writer {
     for (const json::value& one : processes) {
       if (one.is_object()) index(one.get_object());
     }
+    for (const json::value& remote : state.at("remotes").as_array()) {
+      for (const auto& [name, one] : remote.at("values").as_object()) live_[number_of(one.at("version"))] += "&" + std::string(name);
+    }
     for (const json::value& one : processes) {
       texts_.push_back(one.is_object() ? process(one.get_object()) : std::string());
       ended_.push_back(one.is_null() || one.as_object().contains("ended"));
@@ -72,7 +75,12 @@ class Writer {
 
   void index(const json::object& process) {
     const std::string of = reference(number_of(process.at("number")));
-    for (const auto& [name, one] : process.at("variables").as_object()) live_[number_of(one.at("version"))] += "$" + of + std::string(name);
+    const engine::PlanCode* plan = program_.find(process.at("plan").as_string());
+    for (const auto& [name, one] : process.at("variables").as_object()) {
+      // Arcs read only parameters. The version of any other variable counts its assignments, and is no serial number.
+      const std::uint32_t slot = plan ? plan->variable(name) : engine::kNone;
+      if (slot == engine::kNone || plan->variables[slot].parameter) live_[number_of(one.at("version"))] += "$" + of + std::string(name);
+    }
     for (const auto& [name, one] : process.at("regions").as_object()) live_[number_of(one.at("version"))] += "@" + of + std::string(name);
     for (const auto& [name, tokens] : process.at("queues").as_object()) {
       for (std::size_t i = 0; i < tokens.as_array().size(); ++i) {
@@ -143,7 +151,8 @@ class Writer {
       for (const auto& [source, versions] : one.at("marks").as_object()) {
         for (const json::value& version : versions.as_array()) {
           const auto live = live_.find(number_of(version));
-          if (live != live_.end()) memory += source_text(source) + live->second;
+          if (source.starts_with("reference ended of ")) memory += source_text(source);      // an end stays, and has no serial number
+          else if (live != live_.end()) memory += source_text(source) + live->second;
         }
       }
       if (const json::value* conditions = one.as_object().if_contains("conditions")) {

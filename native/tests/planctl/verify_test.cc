@@ -171,6 +171,44 @@ TEST(VerifyCommand, WhatMayBeSentNeedNotCome) {
   EXPECT_THAT(outcome.out, HasSubstr("t[0] has x [1]"));
 }
 
+TEST(VerifyCommand, DoesNotTellStatesApartByHowOftenAVariableWasSet) {
+  const TemporaryFile file(R"(plan t {
+  input Any news { latched => true }
+  input Integer steps
+  Boolean $on = false
+  action step { $n <- steps
+    Integer[1, $n].each |$_| { $on = false } }
+  action read { _ <- news
+    1 -> drain }
+})");
+  for (const char* steps : {"steps=2", "steps=3"}) {
+    const Outcome outcome = planctl({"verify", file.path(), "--plan", "t", "--ends", "true", "--send", "news=1", "--send", "news=2",
+                                     "--may-send", steps, "--may-send", "steps=1"});
+    EXPECT_THAT(outcome.out, HasSubstr(": 90 states, 208 steps")) << steps;
+  }
+}
+
+// While the door is closed, states differ only in whether the end was read before.
+TEST(VerifyCommand, RemembersThatAnEndWasRead) {
+  const TemporaryFolder folder;
+  folder.write("t.plan", R"(plan t {
+  input Boolean doors
+  Optional[W] $w = undef
+  Boolean $open = true
+  Boolean $heard = false
+  action begin { _ <- start
+    $w = W.new }
+  action hear { _ <- $w.ended where $open
+    $heard = true }
+  action door { $now <- doors
+    $open = $now
+    if !$now { $heard = false } }
+}
+plan w { action stop { 1 -> end } })");
+  folder.write("t.test.yaml", "worlds:\n  doors:\n    send: [[{ doors: false }, { doors: true }]]\n    finally: $heard\n");
+  EXPECT_THAT(planctl({"verify"}, folder.path()).out, HasSubstr("it does not hold in the end: $heard"));
+}
+
 // Nobody holds a token, and nobody waits at an `awaiting`: only their states tell.
 constexpr const char* kHungry = R"(plan table {
   queue Any start_over
