@@ -41,6 +41,7 @@ Puppet::Type.newtype(:galera_observe) do
     | `config_file`, `wsrep_provider` | the parameters of these names, or the files of this node: an option file that the server reads, and the library of Galera's package |
     | `datadir` | the data directory that was checked |
     | `stunnel` | whether the program `stunnel` is there, with which rsync can encrypt |
+    | `own_sync_binlog` | whether an option file or an argument of the server sets `sync_binlog` to something else than 1 |
     | `error_log` | the error log of the server, or undef if it writes to the journal |
     | `boot_id` | of the running kernel |
     | `run` | a random id of this agent run |

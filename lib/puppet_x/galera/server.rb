@@ -129,6 +129,11 @@ module PuppetX
         nil
       end
 
+      # The options that it would be started with, from its files and its unit, in their order.
+      def options
+        @options ||= read_configuration
+      end
+
       private
 
       # A server that was killed leaves its socket behind, and who waits for the next one asks many times.
@@ -165,10 +170,6 @@ module PuppetX
         options.reverse.map { |option| option.split('=', 2) }
                .find { |said, value| OptionFiles.canonical(said.delete_prefix('--')) == name && value.to_s != '' }
                &.last
-      end
-
-      def options
-        @options ||= read_configuration
       end
 
       # Without MariaDB there are no settings. If MariaDB rejects its option files, the data directory is unknown, and

@@ -11,6 +11,8 @@ module PuppetX
         'mariabackup' => { 'mariadb-backup' => 'mariadb-backup', 'mbstream' => 'mariadb-backup', 'socat' => 'socat' },
         'rsync' => { 'rsync' => 'rsync' }
       }.freeze
+      # The line with which galera::host blocks transfers that rsync cannot encrypt.
+      BLOCKED = /^ssl-mode = STUNNEL_IS_MISSING$/.freeze
 
       module_function
 
@@ -21,6 +23,13 @@ module PuppetX
 
         raise Puppet::Error, "state transfers by #{method} need #{missing.keys.join(', ')}, not found on this node: " \
                              "install the package #{missing.values.uniq.join(', ')}"
+      end
+
+      # Why a server with this option file of the plan could not join, or nil. Incremental transfers are blocked, too.
+      def obstacle(file)
+        return unless file && File.exist?(file) && File.binread(file).match?(BLOCKED)
+
+        'it could not join, because sst_tls is set and stunnel is not installed'
       end
 
       def installed?(program)

@@ -4,6 +4,7 @@ require 'English'
 require 'json'
 require 'open3'
 require 'tmpdir'
+require 'puppet_x/galera/sst_method'
 
 # What galera::host makes of `override_options`, as the real engine computes it. What MariaDB reads of it is asked of
 # MariaDB's own program my_print_defaults (package mariadb-client-core).
@@ -18,12 +19,14 @@ RSpec.describe 'the settings of a user in the configuration file' do
       public Optional[String] $file_here = undef
       public Optional[String] $library_here = undef
       public Optional[Boolean] $stunnel = undef
+      public Optional[Boolean] $own_sync_binlog = undef
       output Any answers
 
       action answer {
         _ <- start
         $the_replication = $how
-        $here = { config_file => $file_here, wsrep_provider => $library_here, stunnel => $stunnel }
+        $here = { config_file => $file_here, wsrep_provider => $library_here, stunnel => $stunnel,
+                  own_sync_binlog => $own_sync_binlog }
         true -> ready
       }
 
@@ -98,11 +101,26 @@ RSpec.describe 'the settings of a user in the configuration file' do
   it 'has rsync send in the clear where it is not to encrypt, or cannot' do
     own = { 'mysqld' => { 'ssl-ca' => '/ca.pem', 'ssl-cert' => '/cert.pem', 'ssl-key' => '/key.pem' } }
     modes = [{}, { stunnel: true }, { stunnel: false }, { stunnel: true, sst_tls: false },
-             { stunnel: false, sst_tls: true }, { stunnel: false, wsrep_sst_method: 'mariabackup' }]
+             { stunnel: true, sst_tls: true }, { stunnel: false, wsrep_sst_method: 'mariabackup' }]
             .map { |more| plan(own, **more)[:transport][/^ssl-mode += (.*)/, 1] }
     expect(modes).to eq([nil, nil, 'DISABLED', 'DISABLED', 'VERIFY_CA', 'VERIFY_IDENTITY'])
     said = plan({ 'sst' => { 'ssl-mode' => 'REQUIRED' } }, stunnel: false)[:resource]['content']
     expect(read(said, 'sst').last).to eq(%w[ssl-mode REQUIRED])
+  end
+
+  it 'blocks transfers that rsync is to encrypt and cannot, without a restart' do
+    made = plan({ 'sst' => { 'ssl-mode' => 'VERIFY_CA' } }, stunnel: false, sst_tls: true)
+    expect(read(made[:resource]['content'], 'sst')).to eq([%w[ssl-mode STUNNEL_IS_MISSING]])
+    expect(made[:resource]['content']).to match(PuppetX::Galera::SstMethod::BLOCKED)
+    expect(made[:restart]).to eq(plan({ 'sst' => { 'ssl-mode' => 'VERIFY_CA' } }, sst_tls: true)[:restart])
+  end
+
+  it 'syncs the binary log at each commit unless the user sets something else, without a restart' do
+    made = [plan({}), plan({}, own_sync_binlog: true), plan({ 'galera' => { 'sync_binlog' => 0 } }),
+            plan({}, wsrep_sst_method: 'mariabackup')]
+    values = made.map { |one| read(one[:resource]['content'], 'galera').to_h['sync_binlog'] }
+    expect(values).to eq(['1', nil, '0', '1'])
+    expect(made.first[:restart]).not_to include('sync_binlog')
   end
 
   it 'is read to the letter, whatever is in it' do

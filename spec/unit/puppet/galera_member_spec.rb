@@ -25,6 +25,17 @@ RSpec.describe 'The type galera_member' do
     expect(Puppet).to have_received(:warning).with('Galera_member[x]: last used by MariaDB 11.8')
   end
 
+  it 'does not stop a running server that could not join again for lack of stunnel' do
+    file = File.join(directory, 'galera.cnf').tap { |path| File.write(path, "[sst]\nssl-mode = STUNNEL_IS_MISSING\n") }
+    allow(unit).to receive(:look).and_return(look('active', running: true))
+    allow(server).to receive(:status).and_return(synced)
+    made = resource(:galera_member, config_file: file, restart: true, members: 1)
+    allow(made.provider).to receive(:contradiction)
+    expect(apply(made).failed).to be true
+    expect(made.plan_data['reason']).to include('stunnel is not installed')
+    expect(unit).not_to have_received(:stop)
+  end
+
   it 'destroys a token that was left before it starts' do
     state.write_token(grant: 'g1', boot_id: boot_id, user: Etc.getpwuid.name)
     seen = nil

@@ -10,7 +10,7 @@ RSpec.describe 'What a failed start wrote at once to the error log' do
   let(:state) { PuppetX::Galera::MemberState.new(File.join(directory, 'state'), File.join(directory, 'run')) }
   let(:log) { File.join(directory, 'mariadb.err') }
   let(:server) do
-    instance_double(PuppetX::Galera::Server, status: PuppetX::Galera::Server::Status.new(sql: 'none'),
+    instance_double(PuppetX::Galera::Server, options: [], status: PuppetX::Galera::Server::Status.new(sql: 'none'),
                                              datadir: directory, error_log: log,
                                              command: PuppetX::Galera::ServerCommand.new('mariadb'))
   end

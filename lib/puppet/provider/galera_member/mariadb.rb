@@ -4,6 +4,7 @@ require_relative '../../../puppet_x/galera/machine'
 require_relative '../../../puppet_x/galera/outside'
 require_relative '../../../puppet_x/galera/reach'
 require_relative '../../../puppet_x/galera/snapshot/beginning'
+require_relative '../../../puppet_x/galera/sst_method'
 require_relative '../../../puppet_x/galera/start_watch'
 
 Puppet::Type.type(:galera_member).provide(:mariadb) do
@@ -68,7 +69,8 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
 
   # Refuses if its data is not the cluster's, or if its settings would put it in another cluster, or in none.
   def refuse_start
-    @outcome.reason = PuppetX::Galera::Outside.new(datadir).reason || contradiction
+    @outcome.reason = PuppetX::Galera::Outside.new(datadir).reason || contradiction ||
+                      PuppetX::Galera::SstMethod.obstacle(resource[:config_file])
     return unless @outcome.reason
 
     @outcome.failed = true

@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../../../puppet_x/galera/binlog_sync'
 require_relative '../../../puppet_x/galera/machine'
 require_relative '../../../puppet_x/galera/places'
 require_relative '../../../puppet_x/galera/reach'
@@ -20,6 +21,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
     seen.merge('run' => PuppetX::Plan::RunId.of(resource.catalog), 'ended' => ended,
                'nobody_reached' => PuppetX::Galera::StartWatch.nobody_reached?(ended),
                'datadir' => datadir.path, 'error_log' => server.error_log,
+               'own_sync_binlog' => PuppetX::Galera::BinlogSync.new(server).set_by_user?,
                'stunnel' => !PuppetX::Galera::Command.which('stunnel').nil?, **places)
   end
 
@@ -59,6 +61,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
   # The data is this installation's own from now on, and what runs may start again: a cluster that was made by others is
   # adopted by this.
   def note_synced(seen)
+    PuppetX::Galera::BinlogSync.new(server).apply_default
     complaint = PuppetX::Galera::RunningSettings.new(server).complaint
     Puppet.warning("#{unit.name}: #{complaint}") if complaint
     seen['held'] = false if state.release

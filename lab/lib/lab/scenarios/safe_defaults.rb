@@ -1,0 +1,73 @@
+# frozen_string_literal: true
+
+# Settings with which the module keeps commits from being lost, and data from being sent unencrypted.
+
+module Lab
+  # Steps of these scenarios.
+  class Scenario
+    PLAN_OPTION_FILE = '/etc/mysql/mariadb.conf.d/80-galera.cnf'
+
+    private
+
+    def expect_sync_binlog(wanted)
+      found = asked_of_all('SELECT @@sync_binlog').values
+      expect found == wanted, "sync_binlog is #{found}, not #{wanted}"
+    end
+
+    def restart_by_hand(machine)
+      machine.run('systemctl', 'restart', Settings::MARIADB_UNIT)
+      wait_until_whole
+    end
+
+    # As the script of the given role prints it. The address is the member's own.
+    def transfer_script_error(machine, role)
+      machine.try('runuser', '-u', 'mysql', '--', 'timeout', '20', 'wsrep_sst_rsync', '--role', role, '--address',
+                  '127.0.0.1', '--datadir', '/var/lib/mysql/', '--parent', '1').err
+    end
+  end
+end
+
+Lab::Scenario.define 'sync-binlog', 'sync_binlog is 1 unless the user sets it, and reaches running servers' do
+  fresh_cluster
+  note 'db2 has a value in a file that is read before that of the cluster'
+  member(2).write('/etc/mysql/conf.d/own.cnf', "[server]\nsync-binlog = 0\n")
+  expect_ok run_together
+  expect_whole
+  expect_sync_binlog %w[1 0 1]
+  expect_second_run_changes_nothing
+
+  note 'db1 runs as an earlier release started it; db3 gets a value by SET GLOBAL'
+  member(1).run('sed', '-i', '/^sync_binlog/d', Lab::Scenario::PLAN_OPTION_FILE)
+  restart_by_hand(member(1))
+  member(3).run('mariadb', '--execute', 'SET GLOBAL sync_binlog = 0')
+  expect_sync_binlog %w[0 0 0]
+  expect_databases_untouched { expect_ok run_together }
+  expect_sync_binlog %w[1 0 0]
+ensure
+  self.class.spoilt = true
+end
+
+Lab::Scenario.define 'transfer-without-stunnel', 'rsync is to encrypt and stunnel is missing: nothing is sent' do
+  formed_cluster
+  change('member_parameters' => { 'sst_tls' => true })
+  runs = expect_databases_untouched { run_together }
+  runs.each do |run|
+    expect run.output.match?(/Error:.*package stunnel4.*SELinux/), "#{run.name} does not say what is missing"
+  end
+  %w[donor joiner].each do |role|
+    error = transfer_script_error(member(1), role)
+    expect error.include?('STUNNEL_IS_MISSING'), "the script of a #{role} is not blocked: #{error}"
+  end
+
+  note 'db3 is started by hand, and needs a transfer'
+  stop_database(member(3))
+  member(3).run('rm', '/var/lib/mysql/grastate.dat')
+  expect !member(3).try('systemctl', 'start', Settings::MARIADB_UNIT).ok?, 'db3 has joined'
+  member(3).run('systemctl', 'stop', Settings::MARIADB_UNIT)
+  expect run_agent(member(3)).output.match?(/was not started: .*stunnel/), 'the agent of db3 tried to start it'
+
+  note 'without sst_tls it joins'
+  change({})
+  expect_ok [run_agent(member(1)), run_agent(member(2)), run_agent(member(3))]
+  expect_whole
+end
