@@ -45,6 +45,7 @@ paths:
         "404": {$ref: '#/components/responses/Error'}
         "409": {$ref: '#/components/responses/Error'}
         "413": {$ref: '#/components/responses/Error'}
+        "415": {$ref: '#/components/responses/Error'}
         "431": {$ref: '#/components/responses/Error'}
         "500": {$ref: '#/components/responses/Error'}
         "503": {$ref: '#/components/responses/Overloaded'}
@@ -73,6 +74,7 @@ paths:
         "400": {$ref: '#/components/responses/Error'}
         "403": {$ref: '#/components/responses/Error'}
         "413": {$ref: '#/components/responses/Error'}
+        "415": {$ref: '#/components/responses/Error'}
         "503": {$ref: '#/components/responses/Overloaded'}
   /plan/v1/overview:
     get:
@@ -294,6 +296,7 @@ paths:
         "404": {$ref: '#/components/responses/Error'}
         "409": {$ref: '#/components/responses/Error'}
         "413": {$ref: '#/components/responses/Error'}
+        "415": {$ref: '#/components/responses/Error'}
         "503": {$ref: '#/components/responses/Overloaded'}
   /status/v1/simple:
     get:
@@ -593,7 +596,7 @@ components:
               enum: [malformed, unsupported_protocol, too_large, header_too_large, timeout, forbidden, wrong_certname,
                      not_admitted, admission_refused, released, not_found, method_not_allowed, unknown_cluster,
                      unknown_input, stale_incarnation, sequence_gap, conflict, not_retryable, not_taken, refused, overloaded,
-                     store_full, stopping, internal]
+                     store_full, stopping, unsupported_media_type, internal]
             message: {type: string}
             help: {type: string}
             clusters: {type: array, items: {type: string}, description: of unknown_cluster}

@@ -69,7 +69,7 @@ RSpec.describe 'docs/orchestrator.openapi.yaml' do
   # The answer's body, once it and (unless it is wrong on purpose) the request are as the file says.
   def ask(method, target, status, identity: @daemon.own, body: nil)
     text = body.is_a?(String) || body.nil? ? body : JSON.generate(body)
-    answer = @daemon.call(method, target, identity, text)
+    answer = @daemon.call(method, target, identity, text, status == 415 ? { 'Content-Type' => 'text/plain' } : {})
     expect(answer.code.to_i).to eq(status), "#{method} #{target}: #{answer.code} #{answer.body}"
     request = Rack::Request.new(Rack::MockRequest.env_for(target, method: method, input: text.to_s,
                                                                   'CONTENT_TYPE' => 'application/json'))
@@ -132,6 +132,7 @@ RSpec.describe 'docs/orchestrator.openapi.yaml' do
     ask('POST', path, 404, identity: @member, body: exchange([], cluster: 'none'))
     ask('POST', path, 409, identity: @member, body: exchange([], acknowledged: 99))
     ask('POST', path, 413, identity: @member, body: 'x' * ((4 * 1024 * 1024) + 1))
+    ask('POST', path, 415, identity: @member, body: '{}')
 
     # Its watcher tells what it sees.
     watch = path.sub('exchange', 'watch')
@@ -140,6 +141,7 @@ RSpec.describe 'docs/orchestrator.openapi.yaml' do
     ask('POST', watch, 400, identity: @member, body: seen.merge(seen: { server: [] }))
     ask('POST', watch, 403, identity: @member, body: seen.merge(cluster: 'none'))
     ask('POST', watch, 413, identity: @member, body: 'x' * ((4 * 1024 * 1024) + 1))
+    ask('POST', watch, 415, identity: @member, body: '{}')
     all = at_rest('/plan/v1/overview')
     expect(all['clusters'].first['members'].first).to include('certname' => 'db1', 'watched' => true)
     ask('GET', '/plan/v1/overview?since=x', 400)
@@ -189,6 +191,7 @@ RSpec.describe 'docs/orchestrator.openapi.yaml' do
     expect(ask('POST', order, 409,
                body: { value: -1 })['error']).to include('code' => 'refused', 'message' => '-1 is below 0')
     ask('POST', order, 413, body: 'x' * ((4 * 1024 * 1024) + 1))
+    ask('POST', order, 415, body: '{}')
 
     expect(ask('GET', '/plan/v1/backup', 200)).to start_with('SQLite format 3')
     ask('GET', '/plan/v1/backup', 403, identity: @member)

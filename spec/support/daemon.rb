@@ -119,7 +119,7 @@ class Daemon
   end
 
   # One call over TLS; +identity+ as identity() gives it.
-  def call(method, target, identity, body = nil)
+  def call(method, target, identity, body = nil, headers = {})
     http = Net::HTTP.new('localhost', @port)
     http.use_ssl = true
     http.ca_file = path('ca.pem')
@@ -127,6 +127,7 @@ class Daemon
     request = Net::HTTPGenericRequest.new(method, !body.nil?, true, target)
     request.content_type = 'application/json' if body
     request.body = body if body
+    headers.each { |name, value| request[name] = value }
     http.start { http.request(request) }
   end
 

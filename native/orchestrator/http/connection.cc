@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "orchestrator/access/account.h"
+#include "orchestrator/http/cross_site.h"
 #include "orchestrator/http/response_text.h"
 
 namespace plan::orchestrator::http {
@@ -197,6 +198,9 @@ asio::awaitable<bool> Connection::serve_one() {
   }
   if (reader.state() == RequestReader::State::refused) co_return co_await refuse(reader.refusal());
   auto& head = reader.head();
+  auto cross_site = check_post(head);
+  if (!cross_site && listener_ == Listener::status) cross_site = check_local_host(head, common_->service.certname());
+  if (cross_site) co_return co_await refuse(*cross_site);
   Request request{std::move(head.method), std::move(head.target), std::move(reader.body()), listener_, peer_, {}, address_};
   if (listener_ == Listener::control) request.account = account_of(stream_.descriptor());
   co_return co_await answer(std::move(request), head.keep_alive);

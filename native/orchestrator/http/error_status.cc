@@ -9,12 +9,13 @@ namespace plan::orchestrator::http {
 
 namespace {
 
-constexpr std::array<std::pair<std::string_view, Failure>, 26> kCodes = {{
+constexpr std::array<std::pair<std::string_view, Failure>, 27> kCodes = {{
     {"malformed", Failure::malformed},
     {"unsupported_version", Failure::unsupported_version},
     {"target_too_long", Failure::target_too_long},
     {"unsupported_expectation", Failure::unsupported_expectation},
     {"unsupported_protocol", Failure::unsupported_protocol},
+    {"unsupported_media_type", Failure::unsupported_media_type},
     {"too_large", Failure::too_large},
     {"header_too_large", Failure::header_too_large},
     {"timeout", Failure::timeout},
@@ -69,6 +70,7 @@ unsigned status_of(Failure failure) {
     case Failure::refused: return 409;
     case Failure::too_large: return 413;
     case Failure::target_too_long: return 414;
+    case Failure::unsupported_media_type: return 415;
     case Failure::unsupported_expectation: return 417;
     case Failure::header_too_large: return 431;
     case Failure::internal: return 500;

@@ -102,12 +102,19 @@ std::optional<Error> read_field(std::string_view line, const RequestLimits& limi
   if (same_word(name, "Transfer-Encoding")) return malformed("Transfer-Encoding is not spoken here");
   if (same_word(name, "Host")) {
     if (std::exchange(seen.host, true)) return malformed("it has two Hosts");
+    head.host = value;
     return is_host(value) ? std::nullopt : std::optional(malformed("its Host is no host"));
   }
   if (same_word(name, "Content-Length")) {
     if (std::exchange(seen.content_length, true)) return malformed("it has two Content-Lengths");
     return read_content_length(value, limits, head);
   }
+  if (same_word(name, "Origin")) {
+    if (head.origin) return malformed("it has two Origins");
+    head.origin = value;
+  }
+  // A script may repeat it, as curl does with two -H. The last one counts.
+  if (same_word(name, "Content-Type")) head.content_type = value;
   if (same_word(name, "Expect")) {
     if (std::exchange(seen.expect, true)) return malformed("it has two Expects");
     if (!same_word(value, "100-continue")) return Error{"unsupported_expectation", "only 100-continue may be expected"};

@@ -15,6 +15,9 @@ namespace plan::orchestrator::http {
 struct RequestHead {
   std::string method;
   std::string target;                // origin form: a path, and a query if there is one
+  std::string host;
+  std::optional<std::string> origin;
+  std::string content_type;          // empty if there is none
   std::size_t content_length = 0;
   bool keep_alive = true;
   bool expects_continue = false;
