@@ -2,6 +2,7 @@
 
 #include <cstdio>
 
+#include "base/printable.h"
 #include "types/text.h"
 
 namespace plan::engine {
@@ -9,9 +10,6 @@ namespace plan::engine {
 namespace {
 
 constexpr std::size_t kLongest = 4096;       // bytes of a line
-
-// C0, DEL and C1, and what Unicode calls line and paragraph separators.
-bool is_unsafe(std::uint32_t c) { return c < 0x20 || (c >= 0x7f && c < 0xa0) || c == 0x2028 || c == 0x2029; }
 
 std::uint32_t code_point(std::string_view character) {
   const auto byte = [&](std::size_t at) { return static_cast<std::uint32_t>(static_cast<unsigned char>(character[at])); };
@@ -40,7 +38,7 @@ std::string log_line(std::span<const values::Value> said) {
     if (line.size() >= kLongest) return line + "…";
     const std::size_t width = types::utf8_width(text, at);
     const std::uint32_t c = code_point(std::string_view(text).substr(at, width));
-    if (is_unsafe(c)) line += escaped(c);
+    if (is_unprintable(c)) line += escaped(c);
     else line.append(text, at, width);
     at += width;
   }

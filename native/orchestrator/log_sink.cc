@@ -11,6 +11,7 @@
 #include <systemd/sd-journal.h>
 
 #include "base/assert.h"
+#include "base/printable.h"
 
 namespace plan::orchestrator {
 
@@ -34,9 +35,16 @@ std::string_view prefix(LogLevel level) {
   return "";
 }
 
-std::string_view trimmed(std::string_view text) {
-  while (text.ends_with('\n')) text.remove_suffix(1);
-  return text;
+// Continuation lines are indented, so that text from others cannot pass for a record of its own.
+std::string message_of(const LogRecord& record) {
+  std::string_view rest = record.message;
+  while (rest.ends_with('\n')) rest.remove_suffix(1);
+  std::string message;
+  for (auto end = rest.find('\n'); end != std::string_view::npos; end = rest.find('\n')) {
+    message += printable(rest.substr(0, end)) + "\n  ";
+    rest.remove_prefix(end + 1);
+  }
+  return message + printable(rest);
 }
 
 bool send_to_journal(const LogRecord& record) {
@@ -56,10 +64,10 @@ bool is_journal(std::string_view journal_stream, int descriptor) {
 
 std::vector<std::string> journal_fields(const LogRecord& record) {
   std::vector<std::string> fields{"PRIORITY=" + std::to_string(priority(record.level)),
-                                  "MESSAGE=" + std::string(trimmed(record.message)),
+                                  "MESSAGE=" + message_of(record),
                                   "SYSLOG_IDENTIFIER=plan-orchestrator"};
   const auto add = [&fields](std::string_view name, const std::string& value) {
-    if (!value.empty()) fields.push_back(std::string(name) + "=" + value);
+    if (!value.empty()) fields.push_back(std::string(name) + "=" + printable(value));
   };
   add("PLAN_EVENT", record.event);
   add("PLAN_CERTNAME", record.certname);
@@ -72,15 +80,7 @@ std::vector<std::string> journal_fields(const LogRecord& record) {
   return fields;
 }
 
-// What others sent cannot begin a line of its own: continuation lines are indented, other control characters replaced.
-std::string text_line(const LogRecord& record) {
-  std::string line(prefix(record.level));
-  for (const char c : trimmed(record.message)) {
-    if (c == '\n') line += "\n  ";
-    else line += static_cast<unsigned char>(c) < 0x20 || c == 0x7f ? '?' : c;
-  }
-  return line + '\n';
-}
+std::string text_line(const LogRecord& record) { return std::string(prefix(record.level)) + message_of(record) + '\n'; }
 
 LogSink standard_error_sink() {
   const char* stream = std::getenv("JOURNAL_STREAM");

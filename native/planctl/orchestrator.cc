@@ -7,6 +7,7 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "base/printable.h"
 #include "planctl/api.h"
 #include "planctl/sources.h"
 #include "planctl/table.h"
@@ -158,7 +159,7 @@ using Ask = std::function<Result<value>(Api& api, const Options& options)>;
 using Show = void (*)(const value& answer);
 
 int exit_code(const Error& error) {
-  complain(error);
+  complain({error.code, printable(error.message), printable(error.help)});
   if (error.code == "api.refused") return kMistakes;
   return error.code.starts_with("planctl.") ? kUsage : kFailed;
 }

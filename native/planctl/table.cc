@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <ostream>
 
+#include "base/printable.h"
+
 namespace plan::planctl {
 
 namespace {
@@ -15,22 +17,16 @@ std::size_t width(const std::string& text) {
 
 }  // namespace
 
-std::string printable(const std::string& text) {
-  std::string result = text;
-  std::replace_if(result.begin(), result.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; }, '?');
-  return result;
-}
-
 void print_table(std::ostream& out, const std::vector<std::vector<std::string>>& rows) {
   std::vector<std::size_t> widths;
   for (const auto& row : rows) {
     widths.resize(std::max(widths.size(), row.size()));
-    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], width(row[i]));
+    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], width(printable(row[i])));
   }
   for (const auto& row : rows) {
     std::string line;
     for (std::size_t i = 0; i < row.size(); ++i) {
-      line += printable(row[i]) + std::string(widths[i] - width(row[i]) + 2, ' ');
+      line += printable(row[i]) + std::string(widths[i] - width(printable(row[i])) + 2, ' ');
     }
     line.erase(line.find_last_not_of(' ') + 1);
     out << line << '\n';

@@ -7,6 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/printable.h"
+
 namespace plan::watch {
 
 namespace {
@@ -23,7 +25,7 @@ bool is_journal(int descriptor) {
 
 void say(Level level, std::string_view text) {
   std::string line = is_journal(STDERR_FILENO) ? "<" + std::to_string(static_cast<int>(level)) + ">" : std::string();
-  for (const char c : text) line += static_cast<unsigned char>(c) < 0x20 || c == 0x7f ? ' ' : c;
+  line += printable(text, ' ');
   std::cerr << line + "\n" << std::flush;
 }
 

@@ -69,6 +69,10 @@ RSpec.describe PuppetX::Plan::Operator do
     expect(refusal.call('result', 9).first).to eq('unknown_input')
   end
 
+  it 'replaces control and bidirectional characters in a refusal' do
+    expect { api.order('desk 1', "a\u009B\u202Eb", 1) }.to raise_error(described_class::NotTaken, /a\?\?b/)
+  end
+
   it 'knows who may not, and what there is not' do
     expect { operator(@daemon.identity('db1')).order('desk 1', 'results', { 'to' => 1 }) }
       .to raise_error(described_class::Failed, /'db1' may not call/)

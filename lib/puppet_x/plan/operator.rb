@@ -3,6 +3,7 @@
 require 'json'
 require 'uri'
 require_relative 'server_connection'
+require_relative 'table'
 
 module PuppetX
   module Plan
@@ -111,6 +112,7 @@ module PuppetX
 
       def problem(response)
         code, message, help = JSON.parse(response.body).fetch('error').values_at('code', 'message', 'help')
+        message, help = [message, help].map { |text| text && Table.printable(text.to_s) }
         return NotTaken.new(message, code, help) if NOT_TAKEN.include?(code)
         return Failed.new("#{@url} is older than this command: run 'puppet agent -t' there") if code == 'not_found'
 

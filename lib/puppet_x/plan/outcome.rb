@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'time'
+require_relative 'table'
 
 module PuppetX
   module Plan
@@ -54,15 +55,15 @@ module PuppetX
 
         letters = (@status['dead_letters'] || []).map { |letter| "a message was refused: #{letter_text(letter)}" }
         letters.unshift("#{unreachable}; what was agreed before stays as it is") if accepted? && !connection_ok?
-        (@status['warnings'] || []) + letters
+        (@status['warnings'] || []) + letters.map { |text| Table.printable(text) }
       end
 
       # Why the host resource fails, or nil.
       def failure
         case @reason
         when :failed then @run.failure || 'the plan process was not started'
-        when :ended then ended
-        when :over, :settled then unaccepted
+        when :ended then ended&.then { |text| Table.printable(text) }
+        when :over, :settled then unaccepted&.then { |text| Table.printable(text) }
         end
       end
 
@@ -88,10 +89,10 @@ module PuppetX
 
       # Since when stands right behind what is waited for: what is at risk and what to do follow.
       def described(reason, since = nil)
-        return reason.to_s unless reason.is_a?(Hash)
+        return Table.printable(reason.to_s) unless reason.is_a?(Hash)
 
-        text = reason['text'].to_s
-        what = reason['for'] || text
+        text = Table.printable(reason['text'].to_s)
+        what = Table.printable(reason['for'] || text)
         "#{what}#{", since #{since}" if since}#{text.delete_prefix(what)}".delete_prefix('waiting for ')
       end
 
@@ -107,7 +108,7 @@ module PuppetX
       end
 
       def error
-        connection['error'].to_s
+        Table.printable(connection['error'].to_s)
       end
 
       def connection_ok?

@@ -38,6 +38,15 @@ TEST(LogSink, WhatOthersSentBeginsNoLine) {
   EXPECT_EQ(text_line({.level = LogLevel::error, .message = "a"}), "error: a\n");
 }
 
+TEST(LogSink, ReplacesControlAndBidiCharactersAndInvalidUtf8) {
+  const std::string text = "\x1b \u009b \xe2\x80\xae \x9b \xc0\x9b \xed\xa0\x80 ä€😀 \xe2\x80";
+  const std::string shown = "? ? ? ? ?? ??? ä€😀 ??";
+  EXPECT_EQ(text_line({.message = text}), shown + "\n");
+  EXPECT_THAT(journal_fields({.level = LogLevel::error, .message = text, .resource = text + "\n"}),
+              ElementsAre("PRIORITY=3", "MESSAGE=" + shown, "SYSLOG_IDENTIFIER=plan-orchestrator",
+                          "PLAN_RESOURCE=" + shown + "?"));
+}
+
 TEST(LogSink, TheJournalIsKnownByDeviceAndInode) {
   int ends[2];
   ASSERT_EQ(::pipe2(ends, O_CLOEXEC), 0);
