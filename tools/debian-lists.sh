@@ -16,5 +16,6 @@ SOURCES
        -o "Dir::State::lists=$directory/lists" -o "Dir::State::status=$directory/status" -o "Dir::Cache=$directory/cache"
        -o APT::Sandbox::User=root -o APT::Get::List-Cleanup=0 -o Acquire::Languages=none -o Acquire::Retries=3)
   if [[ -n ${4:-} ]]; then apt+=(-o "APT::Architecture=$4" -o "APT::Architectures=$4"); fi
-  "${apt[@]}" update
+  # By default apt only warns if it cannot fetch a list, and would then offer versions without the security fixes.
+  "${apt[@]}" --error-on=any update
 }
