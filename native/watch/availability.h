@@ -1,4 +1,5 @@
-// Whether a load balancer should send clients to this member, by the rules of Percona's script clustercheck.
+// Whether a load balancer should send clients to this member, by the rules of Percona's script clustercheck, and never to one
+// that would refuse them or is stuck.
 #pragma once
 
 #include <optional>

@@ -15,7 +15,7 @@ Status Board::read() {
   std::map<std::string, std::string> cards;
   std::error_code failed;
   for (fs::directory_iterator one(directory_, failed), end; !failed && one != end; one.increment(failed)) {
-    if (one->path().extension() != ".json") continue;
+    if (one->path().extension() != ".json" || one->path().filename() == kComponentsFile) continue;
     std::ifstream file(one->path(), std::ios::binary);
     std::string text{std::istreambuf_iterator<char>(file), {}};
     if (file) cards.emplace(one->path().stem().string(), std::move(text));

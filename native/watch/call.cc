@@ -22,7 +22,8 @@ json::value text(std::string_view value) { return json::value(json::string(value
 
 json::object write_seen(const Seen& seen) {
   const Answer& answer = seen.answer;
-  return {{"server", text(name_of(seen.server))},
+  json::object all{
+          {"server", text(name_of(seen.server))},
           {"cluster_status", or_null(answer.cluster_status)},
           {"local_state", or_null(answer.local_state)},
           {"cluster_size", or_null(answer.cluster_size)},
@@ -33,6 +34,30 @@ json::object write_seen(const Seen& seen) {
           {"agent", text(name_of(seen.agent))},
           {"boot_id", seen.boot_id},
           {"invocation", seen.invocation.empty() ? json::value(nullptr) : json::value(seen.invocation)}};
+  if (answer.zero_uuid) all["zero_uuid"] = true;
+  if (answer.rejects_queries) all["rejects_queries"] = true;
+  if (answer.connections_full) all["connections_full"] = true;
+  if (seen.full_disk) all["full_disk"] = printable(*seen.full_disk);
+  return all;
+}
+
+// Apart from `seen`, in which orchestrators before 0.3.0 refuse arrays and objects.
+json::object write_details(const Seen& seen) {
+  json::object settings;
+  for (const auto& [name, value] : seen.answer.settings) settings[name] = value;
+  return {{"components", to_json(seen.components)}, {"settings", std::move(settings)}};
+}
+
+// Apart from `seen`, because a change of these is no change of the member's state.
+json::object write_gauges(const Seen& seen) {
+  if (!seen.replication) return {};
+  const Replication& measured = *seen.replication;
+  return {{"recv_queue", measured.recv_queue},
+          {"send_queue", measured.send_queue},
+          {"lag_seconds", measured.lag_seconds},
+          {"desynced_seconds", measured.desynced_seconds},
+          {"paused_percent", measured.paused_percent},
+          {"pauses_others", measured.pauses_others}};
 }
 
 }  // namespace
@@ -48,7 +73,9 @@ std::string write_call(const std::string& cluster, const std::string& known, std
                                       {"cluster", cluster},
                                       {"known", known},
                                       {"wait_ms", wait.count()},
-                                      {"seen", write_seen(seen)}});
+                                      {"seen", write_seen(seen)},
+                                      {"details", write_details(seen)},
+                                      {"gauges", write_gauges(seen)}});
 }
 
 Result<Reply> read_reply(std::string_view body) {

@@ -4,8 +4,10 @@
 #include <array>
 #include <charconv>
 #include <cstring>
+#include <filesystem>
 #include <map>
 #include <string>
+#include <utility>
 
 #include <mysql.h>
 #include <poll.h>
@@ -22,12 +24,31 @@ using Clock = std::chrono::steady_clock;
 constexpr std::chrono::seconds kPatience{2};       // with a server that does not answer
 constexpr std::chrono::milliseconds kNextTry{250};
 constexpr std::chrono::minutes kDeniedPause{5};
+constexpr std::chrono::seconds kComponentPatience{1};
+constexpr std::chrono::seconds kComponentPause{10};   // after a read that hung
+// The server reads the provider's variables before its own, so wsrep_last_committed is never newer than the view.
 constexpr const char* kStatus =
     "SHOW GLOBAL STATUS WHERE Variable_name IN ('wsrep_cluster_status', 'wsrep_local_state_comment', 'wsrep_cluster_size',"
-    " 'wsrep_cluster_state_uuid', 'wsrep_last_committed')";
-constexpr const char* kReadOnly = "SELECT 'read_only', @@GLOBAL.read_only";   // ten times as fast as SHOW VARIABLES
-// Of a member that waits for others, answers would wait, too.
-constexpr const char* kSession = "SET SESSION wsrep_sync_wait = 0";
+    " 'wsrep_cluster_state_uuid', 'wsrep_last_committed', 'wsrep_cluster_conf_id', 'wsrep_local_index', 'wsrep_ready',"
+    " 'wsrep_local_recv_queue', 'wsrep_local_send_queue', 'wsrep_flow_control_paused_ns', 'wsrep_flow_control_sent',"
+    " 'wsrep_flow_control_requested', 'Threads_connected')";
+// Unlike SELECT @@name, SHOW does not fail on a variable that this release lacks.
+constexpr const char* kVariables =
+    "SHOW GLOBAL VARIABLES WHERE Variable_name IN ('read_only', 'max_connections', 'datadir', 'log_bin_basename',"
+    " 'innodb_log_group_home_dir', 'innodb_doublewrite', 'innodb_flush_log_at_trx_commit', 'innodb_flush_method',"
+    " 'log_bin', 'sync_binlog', 'sync_frm', 'wsrep_desync', 'wsrep_on', 'wsrep_reject_queries')";
+// Those of them that the orchestrator gets
+constexpr std::array kSettings{"innodb_doublewrite", "innodb_flush_log_at_trx_commit", "innodb_flush_method", "log_bin",
+                               "sync_binlog", "sync_frm", "wsrep_desync", "wsrep_on", "wsrep_reject_queries"};
+constexpr const char* kComponent =
+    "SET STATEMENT lock_wait_timeout = 0, max_statement_time = 0.5 FOR"
+    " SELECT c.cluster_uuid, c.view_id, c.view_seqno, m.node_name"
+    " FROM mysql.wsrep_cluster c JOIN mysql.wsrep_cluster_members m USING (cluster_uuid)";
+// Of a member that waits for others, answers would wait, too. Whatever the site's defaults are, each statement reads
+// one fresh snapshot and leaves no transaction open.
+constexpr std::array kSession{"SET SESSION wsrep_sync_wait = 0, autocommit = 1",
+                              "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED"};
+constexpr unsigned kTooManyConnections = 1040;
 constexpr std::string_view kNoUuid = "00000000-0000-0000-0000-000000000000";
 // Where Enterprise Linux, SUSE and MariaDB's own packages have the plugins with which accounts log in. The library knows
 // Debian's directory.
@@ -45,6 +66,8 @@ using Connection = std::unique_ptr<MYSQL, Close>;
 using Rows = std::map<std::string, std::string>;
 
 bool denied(unsigned code) { return std::find(kDenied.begin(), kDenied.end(), code) != kDenied.end(); }
+
+Answer without_login(unsigned code) { return {.sql = Sql::silent, .connections_full = code == kTooManyConnections}; }
 
 std::optional<std::string> text(const Rows& rows, const std::string& name) {
   const auto found = rows.find(name);
@@ -81,6 +104,43 @@ void add(MYSQL_RES* result, Rows& rows) {
   }
 }
 
+Counters read_counters(const Rows& rows) {
+  return {.recv_queue = number(rows, "wsrep_local_recv_queue").value_or(0),
+          .send_queue = number(rows, "wsrep_local_send_queue").value_or(0),
+          .flow_control_paused_ns = number(rows, "wsrep_flow_control_paused_ns").value_or(0),
+          .flow_control_sent = number(rows, "wsrep_flow_control_sent").value_or(0),
+          .flow_control_requested = text(rows, "wsrep_flow_control_requested") == "true"};
+}
+
+std::vector<std::string> read_directories(const Rows& rows) {
+  std::vector<std::string> all;
+  if (const auto data = text(rows, "datadir")) all.push_back(*data);
+  if (const auto log = text(rows, "log_bin_basename")) all.push_back(std::filesystem::path(*log).parent_path());
+  if (const auto redo = text(rows, "innodb_log_group_home_dir"); redo && redo->starts_with('/')) all.push_back(*redo);
+  return all;
+}
+
+// How many more clients the server takes; -1 while the one extra connection for administrators is in use, too.
+std::int64_t free_connections(const Rows& rows) {
+  const auto limit = number(rows, "max_connections");
+  return limit ? *limit - number(rows, "Threads_connected").value_or(0) : 1;
+}
+
+std::optional<Component> component_in(MYSQL_RES* result) {
+  std::optional<Component> found;
+  while (MYSQL_ROW row = mysql_fetch_row(result)) {
+    if (std::find(row, row + 4, nullptr) != row + 4) return std::nullopt;
+    const Rows numbers{{"view", row[1]}, {"from", row[2]}};
+    const auto view = number(numbers, "view");
+    const auto from = number(numbers, "from");
+    if (!view || !from) return std::nullopt;
+    if (!found) found = Component{printable(row[0]), *view, *from};
+    found->members.push_back(printable(row[3]));
+  }
+  if (found) std::sort(found->members.begin(), found->members.end());
+  return found;
+}
+
 Answer read(const Rows& rows) {
   Answer answer{.sql = Sql::ok,
                 .cluster_status = text(rows, "wsrep_cluster_status"),
@@ -88,9 +148,20 @@ Answer read(const Rows& rows) {
                 .cluster_size = number(rows, "wsrep_cluster_size"),
                 .state_uuid = text(rows, "wsrep_cluster_state_uuid"),
                 .seqno = number(rows, "wsrep_last_committed")};
+  answer.zero_uuid = answer.state_uuid == kNoUuid && answer.cluster_status == "Primary";
   if (answer.state_uuid == kNoUuid) answer.state_uuid.reset();
   // MariaDB 12 has more kinds of read-only than one.
   if (const auto value = text(rows, "read_only")) answer.read_only = *value != "OFF" && *value != "0";
+  // During an incremental transfer the server replays views of which it was no member.
+  if (number(rows, "wsrep_local_index")) answer.view = number(rows, "wsrep_cluster_conf_id");
+  answer.rejects_queries =
+      text(rows, "wsrep_ready") == "OFF" || text(rows, "wsrep_reject_queries").value_or("NONE") != "NONE";
+  answer.connections_full = free_connections(rows) <= 0;
+  answer.counters = read_counters(rows);
+  for (const char* name : kSettings) {
+    if (const auto value = text(rows, name)) answer.settings[name] = printable(*value);
+  }
+  answer.directories = read_directories(rows);
   return answer;
 }
 
@@ -104,9 +175,12 @@ struct Database::State {
   std::optional<Talk<Answer>> talk;  // that is not over: the server has yet to answer
   Clock::time_point begun{};         // that talk
   Clock::duration limit = kPatience; // after which it is given up
+  bool on_reserve = false;           // the connection may be the one that is reserved for administrators
+  Clock::time_point no_component_before{};
 
   void hang_up();
   Talk<Answer> begin_talk();
+  Talk<std::optional<Component>> ask_for_component();
   Answer go_on(Clock::duration patience);
   Operation<MYSQL*> log_in(const std::string& socket, bool by_option_files);
   Operation<int> ask(const char* query);
@@ -152,18 +226,20 @@ Talk<Answer> Database::State::begin_talk() {
       const unsigned code = mysql_errno(connection.get());
       refusal = denied(code) ? mysql_error(connection.get()) : "";
       connection.reset();
-      if (!denied(code)) co_return Answer{.sql = Sql::silent};
+      if (!denied(code)) co_return without_login(code);
     }
     if (!connection) {
       refused = Clock::now();
       co_return Answer{.sql = Sql::denied};
     }
     refusal.clear();
-    Operation<int> session = ask(kSession);
-    co_await session;                // a server without Galera does not know it
+    for (const char* statement : kSession) {
+      Operation<int> session = ask(statement);
+      co_await session;              // a server without Galera does not know the first one
+    }
   }
   Rows rows;
-  for (const char* query : {kStatus, kReadOnly}) {
+  for (const char* query : {kStatus, kVariables}) {
     Operation<int> question = ask(query);
     const bool failed = co_await question != 0;
     Operation<MYSQL_RES*> reply = take_rows();
@@ -174,7 +250,17 @@ Talk<Answer> Database::State::begin_talk() {
     }
     add(result.get(), rows);
   }
+  on_reserve = free_connections(rows) < 0;
   co_return read(rows);
+}
+
+Talk<std::optional<Component>> Database::State::ask_for_component() {
+  Operation<int> question = ask(kComponent);
+  if (co_await question != 0) co_return std::nullopt;
+  Operation<MYSQL_RES*> reply = take_rows();
+  const std::unique_ptr<MYSQL_RES, FreeResult> result(co_await reply);
+  if (!result || mysql_num_fields(result.get()) != 4) co_return std::nullopt;
+  co_return component_in(result.get());
 }
 
 void Database::State::hang_up() {
@@ -225,6 +311,26 @@ Answer Database::ask(int pid) {
     answer = state_->go_on(kNextTry);
   }
   return answer;
+}
+
+std::optional<Component> Database::read_component() {
+  const auto now = Clock::now();
+  if (!state_->connection || state_->talk || now < state_->no_component_before) return std::nullopt;
+  auto talk = state_->ask_for_component();
+  while (const int awaited = talk.awaited()) {
+    const int ready = wait_for(descriptor(), awaited, now + kComponentPatience);
+    if (ready == 0) {
+      state_->hang_up();
+      state_->no_component_before = Clock::now() + kComponentPause;
+      return std::nullopt;
+    }
+    talk.go_on(ready);
+  }
+  return talk.answer();
+}
+
+void Database::free_reserved_connection() {
+  if (!state_->talk && std::exchange(state_->on_reserve, false)) state_->hang_up();
 }
 
 void Database::retry() { state_->refusal.clear(); }

@@ -6,6 +6,7 @@
 
 #include <chrono>
 #include <memory>
+#include <optional>
 
 #include "watch/seen.h"
 
@@ -23,6 +24,10 @@ class Database {
   // connection, at growing intervals. In between, `descriptor()` is ready when its answer comes.
   Answer ask(int pid);
   void retry();
+  // After an answer: the Primary component that the server's tables show. Nothing if they cannot be read at once.
+  [[nodiscard]] std::optional<Component> read_component();
+  // After an answer: disconnects if the server has no other connection left for an administrator.
+  void free_reserved_connection();
   // Why the server let nobody in; empty unless it did that.
   [[nodiscard]] const std::string& refusal() const;
   // The kernel says there that the server has gone, or answers at last; -1 without a connection.

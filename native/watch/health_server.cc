@@ -24,6 +24,7 @@ using Clock = std::chrono::steady_clock;
 
 constexpr std::size_t kMaxClients = 100;        // the oldest goes for one more
 constexpr std::chrono::seconds kClientTime{5};
+constexpr std::chrono::milliseconds kRequestTime{250};   // then a client is answered whatever it has sent
 constexpr std::size_t kMaxRequest = 8192;
 constexpr int kBacklog = 1024;
 
@@ -35,34 +36,42 @@ std::string answer_to(std::string_view request, const Availability& found) {
   return request.starts_with("HEAD ") ? text : text + body;
 }
 
-bool complete(std::string_view request) {
-  return request.find("\r\n\r\n") != std::string_view::npos || request.find("\n\n") != std::string_view::npos;
-}
+// The answer depends on nothing after the first line, and a request of HTTP/0.9 has no more.
+bool complete(std::string_view request) { return request.find('\n') != std::string_view::npos; }
 
 struct Client {
   Descriptor socket;
-  Clock::time_point end;
+  Clock::time_point connected;
   std::string request = {};
   std::string answer = {};    // what is left of it
   bool answered = false;      // from then on the client closes; who closes first may make its kernel lose the answer
 
   // False: it is done with.
-  bool serve(const std::function<Availability()>& ask);
+  bool serve(bool ready, const std::function<Availability()>& ask);
   bool read(const std::function<Availability()>& ask);
+  bool respond(const std::function<Availability()>& ask);
   bool write();
+  [[nodiscard]] Clock::time_point deadline() const { return connected + (answered ? kClientTime : kRequestTime); }
 };
 
 bool waits(ssize_t result) { return result < 0 && (errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR); }
 
-bool Client::serve(const std::function<Availability()>& ask) { return answer.empty() ? read(ask) : write(); }
+bool Client::serve(bool ready, const std::function<Availability()>& ask) {
+  if (ready && !(answer.empty() ? read(ask) : write())) return false;
+  return Clock::now() < deadline() || (!answered && respond(ask));
+}
 
 bool Client::read(const std::function<Availability()>& ask) {
   std::array<char, 2048> data{};
   const ssize_t count = ::recv(socket.get(), data.data(), data.size(), 0);
+  if (count == 0 && !answered) return respond(ask);   // it may have closed only its sending side
   if (count <= 0) return waits(count);
-  if (answered) return true;
   request.append(data.data(), static_cast<std::size_t>(count));
-  if (!complete(request)) return request.size() <= kMaxRequest;
+  if (request.size() > kMaxRequest) return false;
+  return answered || !complete(request) || respond(ask);
+}
+
+bool Client::respond(const std::function<Availability()>& ask) {
   answer = answer_to(request, ask());
   answered = true;
   return write();
@@ -152,7 +161,7 @@ void HealthServer::State::run() {
     ::poll(all.data(), all.size(), time_left());
     std::size_t place = 2;
     for (auto client = clients.begin(); client != clients.end(); ++place) {
-      const bool stays = Clock::now() < client->end && (all[place].revents == 0 || client->serve(ask));
+      const bool stays = client->serve(all[place].revents != 0, ask);
       client = stays ? std::next(client) : clients.erase(client);
     }
     if (all[1].revents != 0) accept();
@@ -164,13 +173,15 @@ void HealthServer::State::accept() {
     Descriptor socket(::accept4(listener.get(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
     if (!socket.valid()) return;
     if (clients.size() >= kMaxClients) clients.pop_front();
-    clients.push_back({.socket = std::move(socket), .end = Clock::now() + kClientTime});
+    clients.push_back({.socket = std::move(socket), .connected = Clock::now()});
   }
 }
 
 int HealthServer::State::time_left() const {
   if (clients.empty()) return -1;
-  const auto left = std::chrono::ceil<std::chrono::milliseconds>(clients.front().end - Clock::now());
+  auto first = Clock::time_point::max();
+  for (const auto& client : clients) first = std::min(first, client.deadline());
+  const auto left = std::chrono::ceil<std::chrono::milliseconds>(first - Clock::now());
   return static_cast<int>(std::max<std::int64_t>(left.count(), 0));
 }
 

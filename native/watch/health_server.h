@@ -1,5 +1,5 @@
 // Answers the health checks of load balancers: HTTP, any method, any path, 200 or 503. One thread serves all of them, and a
-// client that is slow, or says nothing, keeps nobody else waiting.
+// client that is slow, or says nothing, keeps nobody else waiting. One that sends no request is answered, too.
 #pragma once
 
 #include <cstdint>

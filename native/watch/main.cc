@@ -25,7 +25,7 @@ constexpr std::string_view kUsage =
     "and starts an agent run when the orchestrator asks for one.\n"
     "\n"
     "  --no-agent-runs                 only inform the orchestrator, start no agent runs\n"
-    "  --health-port PORT              answer health checks of load balancers: 200 when Synced, else 503\n"
+    "  --health-port PORT              answer health checks of load balancers: 200 when Synced and open to clients, else 503\n"
     "  --available-when-donor          200 also while the member is a donor, or desynced\n"
     "  --unavailable-when-read-only    503 while the server is read-only\n"
     "  --cards DIRECTORY               where agent runs leave what they want watched (default: /var/lib/galera-watch)\n"
@@ -92,5 +92,6 @@ int main(int argc, char** argv) {
       return wrong_use("unknown argument '" + std::string(word) + "', or it lacks its value");
     }
   }
+  options.watcher.components = options.cards + "/" + std::string(plan::watch::kComponentsFile);
   return run(options);
 }

@@ -7,9 +7,12 @@
 
 #include <poll.h>
 
+#include "watch/component_recorder.h"
 #include "watch/database.h"
+#include "watch/disk_space.h"
 #include "watch/log.h"
 #include "watch/puppet_agent.h"
+#include "watch/replication_meter.h"
 #include "watch/server_state.h"
 #include "watch/systemd.h"
 
@@ -42,6 +45,8 @@ struct Observer::State {
   const std::string service;
   const Agent agent;
   const std::string released;
+  ComponentRecorder recorder;
+  ReplicationMeter meter = {};
   const std::string boot = boot_id();
   std::unique_ptr<Systemd> systemd = {};
   std::optional<Unit> unit = {};    // nothing: to be asked for
@@ -57,11 +62,13 @@ struct Observer::State {
   Result<Unit> look_at_unit();
   Result<Seen> look_without_systemd(const Error& error);
   AgentState look_at_agent();
-  Answer ask_server(int pid);
+  Answer ask_server(const Unit& server);
+  Seen seen_with(Server server, Answer answer, const std::string& invocation);
 };
 
-Observer::Observer(const Card& card, std::string released)
-    : state_(new State{.service = card.service, .agent = card.agent, .released = std::move(released)}) {}
+Observer::Observer(const Card& card, std::string released, std::string components)
+    : state_(new State{.service = card.service, .agent = card.agent, .released = std::move(released),
+                       .recorder = ComponentRecorder(std::move(components))}) {}
 Observer::~Observer() = default;
 
 Status Observer::State::connect() {
@@ -101,8 +108,10 @@ AgentState Observer::State::look_at_agent() {
   return last_agent = now;
 }
 
-Answer Observer::State::ask_server(int pid) {
-  Answer answer = database.ask(pid);
+Answer Observer::State::ask_server(const Unit& server) {
+  Answer answer = database.ask(server.main_pid);
+  recorder.observe(answer, server.invocation, [this] { return database.read_component(); });
+  database.free_reserved_connection();
   if (answer.sql == Sql::denied) {
     login.say(Level::warning, "the database server does not let root in: " + database.refusal() +
                                   "; 'puppet agent -t' says how to mend that");
@@ -118,26 +127,30 @@ Answer Observer::State::ask_server(int pid) {
 Result<Seen> Observer::look() {
   auto unit = state_->look_at_unit();
   if (!unit) return state_->look_without_systemd(unit.error());
-  Answer answer = state_->ask_server(unit->main_pid);
+  Answer answer = state_->ask_server(*unit);
   state_->last = *unit;
   if (!state_->unit) {
     unit = state_->look_at_unit();
     if (!unit) return unit.error();
   }
   if (unit->main_pid == 0) answer = {};
-  return Seen{.server = server_state(*unit, is_released(state_->released)),
-              .answer = std::move(answer),
-              .agent = state_->look_at_agent(),
-              .boot_id = state_->boot,
-              .invocation = unit->invocation};
+  return state_->seen_with(server_state(*unit, is_released(state_->released)), std::move(answer), unit->invocation);
+}
+
+Seen Observer::State::seen_with(Server server, Answer answer, const std::string& invocation) {
+  Seen seen{.server = server, .answer = std::move(answer), .agent = look_at_agent(), .boot_id = boot,
+            .invocation = invocation};
+  seen.replication = meter.measure(seen.answer, Clock::now());
+  seen.full_disk = first_full(seen.answer.directories);
+  seen.components = recorder.records();
+  return seen;
 }
 
 // A server that answers runs, whatever systemd could say of it.
 Result<Seen> Observer::State::look_without_systemd(const Error& error) {
-  Answer answer = ask_server(last.main_pid);
+  Answer answer = ask_server(last);
   if (answer.sql != Sql::ok) return error;
-  return Seen{.server = Server::running, .answer = std::move(answer), .agent = look_at_agent(), .boot_id = boot,
-              .invocation = last.invocation};
+  return seen_with(Server::running, std::move(answer), last.invocation);
 }
 
 void Observer::wait(std::chrono::milliseconds time, int wakeup) {

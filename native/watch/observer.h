@@ -15,8 +15,8 @@ namespace plan::watch {
 
 class Observer {
  public:
-  // `released`: the file without which an agent run keeps the server stopped.
-  Observer(const Card& card, std::string released);
+  // `released`: the file without which an agent run keeps the server stopped. `components`: the file that records them.
+  Observer(const Card& card, std::string released, std::string components);
   ~Observer();
   Observer(const Observer&) = delete;
   Observer& operator=(const Observer&) = delete;

@@ -1,5 +1,7 @@
 #include "watch/seen.h"
 
+#include <algorithm>
+
 #include "base/assert.h"
 
 namespace plan::watch {
@@ -39,6 +41,13 @@ std::string_view name_of(AgentState agent) {
   return {};
 }
 
+std::string printable(std::string_view text) {
+  constexpr std::size_t kMaxBytes = 256;
+  std::string result(text.substr(0, kMaxBytes));
+  std::replace_if(result.begin(), result.end(), [](char one) { return one < ' ' || one > '~'; }, '?');
+  return result;
+}
+
 bool serves(const Seen& seen) {
   const Answer& answer = seen.answer;
   if (seen.server != Server::running) return false;
@@ -48,6 +57,8 @@ bool serves(const Seen& seen) {
 bool differs(const Seen& before, const Seen& now) {
   Seen moved = before;
   moved.answer.seqno = now.answer.seqno;
+  moved.answer.counters = now.answer.counters;
+  moved.replication = now.replication;
   return moved != now;
 }
 

@@ -2,9 +2,13 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
+
+#include "watch/components.h"
 
 namespace plan::watch {
 
@@ -29,6 +33,29 @@ enum class AgentState : std::uint8_t { idle, running, disabled };
 [[nodiscard]] std::string_view name_of(Sql sql);
 [[nodiscard]] std::string_view name_of(AgentState agent);
 
+// The status variables wsrep_local_…_queue and wsrep_flow_control_…
+struct Counters {
+  std::int64_t recv_queue = 0;
+  std::int64_t send_queue = 0;
+  std::int64_t flow_control_paused_ns = 0;
+  std::int64_t flow_control_sent = 0;
+  bool flow_control_requested = false;
+
+  bool operator==(const Counters&) const = default;
+};
+
+// How well a Primary server keeps up.
+struct Replication {
+  std::int64_t recv_queue = 0;
+  std::int64_t send_queue = 0;
+  std::int64_t lag_seconds = 0;        // how long the oldest write set in the receive queue has waited
+  std::int64_t desynced_seconds = 0;
+  std::int64_t paused_percent = 0;     // the share of recent time in which flow control paused writes
+  bool pauses_others = false;          // this server has asked for that
+
+  bool operator==(const Replication&) const = default;
+};
+
 // What the server says of itself; nothing where it did not say it.
 struct Answer {
   Sql sql = Sql::none;
@@ -38,6 +65,13 @@ struct Answer {
   std::optional<std::string> state_uuid = {};
   std::optional<std::int64_t> seqno = {};
   std::optional<bool> read_only = {};
+  bool zero_uuid = false;                           // it is Primary, and its state UUID is all zeros
+  std::optional<std::int64_t> view = {};            // wsrep_cluster_conf_id, if the server is a member of that view
+  bool rejects_queries = false;                     // clients get error 1047
+  bool connections_full = false;                    // new clients get error 1040
+  Counters counters = {};
+  std::map<std::string, std::string> settings = {}; // global variables that the plan judges
+  std::vector<std::string> directories = {};        // where a commit writes
 
   bool operator==(const Answer&) const = default;
 };
@@ -48,14 +82,20 @@ struct Seen {
   AgentState agent = AgentState::idle;
   std::string boot_id;
   std::string invocation;   // systemd's InvocationID of the unit; empty: none
+  std::optional<Replication> replication = {};
+  std::optional<std::string> full_disk = {};   // one of the server's directories
+  ComponentRecords components = {};
 
   bool operator==(const Seen&) const = default;
 };
 
+// Text from the server as the orchestrator accepts it: ASCII without control characters, at most 256 bytes.
+[[nodiscard]] std::string printable(std::string_view text);
+
 // Is it a server in the primary component, or an arbitrator that runs?
 [[nodiscard]] bool serves(const Seen& seen);
 
-// Is this something else than before? Each write moves the position: that alone can wait.
+// Is this something else than before? Each write moves the position and the counters: that alone can wait.
 [[nodiscard]] bool differs(const Seen& before, const Seen& now);
 
 }  // namespace plan::watch

@@ -1,5 +1,5 @@
 // Watches one member: looks at it every second and whenever something happens, keeps the orchestrator informed, and starts an
-// agent run when that asks for one. It decides nothing else, and changes nothing on the machine.
+// agent run when that asks for one. It decides nothing else, and changes nothing on the machine but its own files.
 #pragma once
 
 #include <chrono>
@@ -16,6 +16,7 @@ struct WatcherSettings {
   // Without this file an agent run keeps the server stopped; without its directory nobody does that here.
   std::string released = "/var/lib/galera-member/released";
   std::string runs = "/run/galera-watch";                     // the directory that remembers which agent runs were started
+  std::string components = {};                                // the file that records Primary components
   bool agent_runs = true;                                     // are any to be started?
 };
 

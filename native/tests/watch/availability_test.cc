@@ -35,6 +35,29 @@ TEST(Availability, OfAReadOnlyServerIsAnOption) {
   EXPECT_FALSE(available(unknown, {.when_read_only = false}));
 }
 
+TEST(Availability, EndsWhenANewClientWouldBeRefused) {
+  for (const auto refusal : {&Answer::rejects_queries, &Answer::connections_full}) {
+    auto seen = member("Primary", "Synced");
+    seen->answer.*refusal = true;
+    EXPECT_FALSE(available(seen));
+  }
+}
+
+TEST(Availability, EndsWithLagOnlyIfItsCauseIsLocal) {
+  auto seen = member("Primary", "Synced");
+  seen->replication = Replication{.lag_seconds = 600};
+  EXPECT_TRUE(available(seen));   // a schema change, on all members
+  seen->full_disk = "/srv/binlog";
+  EXPECT_FALSE(available(seen));
+  seen->replication = Replication{};
+  EXPECT_TRUE(available(seen));   // it still serves current rows
+  auto locked = member("Primary", "Donor/Desynced");
+  locked->replication = Replication{.lag_seconds = 59};
+  EXPECT_TRUE(available(locked, {.when_donor = true}));
+  locked->replication = Replication{.lag_seconds = 60};
+  EXPECT_FALSE(available(locked, {.when_donor = true}));
+}
+
 TEST(Availability, NeedsAYoungLookAndAnAnswer) {
   EXPECT_FALSE(available(std::nullopt));
   EXPECT_FALSE(available(member("Primary", "Synced", false, Sql::silent)));

@@ -56,6 +56,68 @@ TEST_F(DatabaseTest, KnowsWhatMeansUnknown) {
                            .seqno = {}, .read_only = true}));
 }
 
+TEST_F(DatabaseTest, ReportsAZeroUuidOnlyOfAPrimaryServer) {
+  server_.set("wsrep_cluster_state_uuid", "00000000-0000-0000-0000-000000000000");
+  EXPECT_TRUE(ask().zero_uuid);
+  server_.set("wsrep_cluster_status", "Disconnected");
+  EXPECT_FALSE(ask().zero_uuid);
+}
+
+TEST_F(DatabaseTest, NoticesThatQueriesAreRejected) {
+  server_.set("wsrep_ready", "ON");
+  server_.set("wsrep_reject_queries", "NONE");
+  EXPECT_FALSE(ask().rejects_queries);
+  server_.set("wsrep_reject_queries", "ALL_KILL");
+  EXPECT_TRUE(ask().rejects_queries);
+  server_.set("wsrep_reject_queries", "NONE");
+  server_.set("wsrep_ready", "OFF");
+  EXPECT_TRUE(ask().rejects_queries);
+}
+
+TEST_F(DatabaseTest, ReadsSettingsAndDirectories) {
+  server_.set("sync_binlog", "0");
+  server_.set("datadir", "/var/lib/mysql/");
+  server_.set("log_bin_basename", "/srv/binlog/bin");
+  server_.set("innodb_log_group_home_dir", "./");
+  const Answer answer = ask();
+  EXPECT_THAT(answer.settings, ElementsAre(testing::Pair("sync_binlog", "0")));
+  EXPECT_THAT(answer.directories, ElementsAre("/var/lib/mysql/", "/srv/binlog"));
+}
+
+TEST_F(DatabaseTest, HasNoViewWhileTheServerIsNoMemberOfIt) {
+  server_.set("wsrep_cluster_conf_id", "4");
+  server_.set("wsrep_local_index", "0");
+  EXPECT_EQ(ask().view, 4);
+  server_.set("wsrep_local_index", "18446744073709551615");
+  EXPECT_EQ(ask().view, std::nullopt);
+}
+
+TEST_F(DatabaseTest, ReadsTheComponentAndSurvivesALockedTable) {
+  EXPECT_EQ(ask().sql, Sql::ok);
+  EXPECT_EQ(database_.read_component(), std::nullopt);
+  server_.set_component({{"uuid", "4", "12", "db2\xe9"}, {"uuid", "4", "12", "db1"}});
+  EXPECT_EQ(ask().sql, Sql::ok);
+  EXPECT_EQ(database_.read_component(), (Component{"uuid", 4, 12, {"db1", "db2?"}}));
+  EXPECT_EQ(server_.logins().size(), 1U);
+}
+
+TEST_F(DatabaseTest, AnswersAgainAfterAReadOfTheComponentThatHung) {
+  EXPECT_EQ(ask().sql, Sql::ok);
+  server_.lose_packets(1);
+  EXPECT_EQ(database_.read_component(), std::nullopt);
+  EXPECT_EQ(ask().sql, Sql::ok);
+}
+
+TEST_F(DatabaseTest, DoesNotKeepTheConnectionThatIsReservedForAdministrators) {
+  server_.set("max_connections", "10");
+  for (const int connected : {9, 10, 11, 10}) {
+    server_.set("Threads_connected", std::to_string(connected));
+    EXPECT_EQ(ask().connections_full, connected >= 10) << connected;
+    database_.free_reserved_connection();
+    EXPECT_EQ(database_.descriptor() >= 0, connected <= 10) << connected;
+  }
+}
+
 TEST_F(DatabaseTest, KeepsItsConnectionAndReplacesOneThatWasEnded) {
   for (int i = 0; i < 3; ++i) EXPECT_EQ(ask().sql, Sql::ok);
   EXPECT_EQ(server_.logins().size(), 1U);
@@ -85,7 +147,7 @@ TEST_F(DatabaseTest, DoesNotAskAgainWhereItIsDeniedUntilItIsToldTo) {
 
 TEST_F(DatabaseTest, TakesAFullServerForSilent) {
   server_.refuse_with(1040);   // too many connections
-  EXPECT_EQ(ask().sql, Sql::silent);
+  EXPECT_EQ(ask(), (Answer{.sql = Sql::silent, .connections_full = true}));
   server_.refuse_with(0);
   EXPECT_EQ(ask().sql, Sql::ok);
 }

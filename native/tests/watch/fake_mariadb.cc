@@ -67,6 +67,7 @@ struct FakeMariadb::State {
   std::atomic<bool> garbles = false;
   mutable std::mutex mutex;
   std::map<std::string, std::string> variables;
+  std::vector<std::vector<std::string>> component;
   std::vector<std::string> logins;
   std::vector<Client> clients;   // the thread's
   std::thread thread;
@@ -75,6 +76,7 @@ struct FakeMariadb::State {
   bool serve(Client& client);
   bool log_in(Client& client, const std::string& packet);
   void answer(const Client& client, const std::string& question) const;
+  void answer_with_component(const Client& client) const;
 };
 
 FakeMariadb::FakeMariadb(const std::string& socket) : state_(std::make_unique<State>()) {
@@ -95,6 +97,10 @@ FakeMariadb::~FakeMariadb() {
 void FakeMariadb::set(const std::string& variable, const std::string& value) {
   const std::lock_guard lock(state_->mutex);
   state_->variables[variable] = value;
+}
+void FakeMariadb::set_component(std::vector<std::vector<std::string>> rows) {
+  const std::lock_guard lock(state_->mutex);
+  state_->component = std::move(rows);
 }
 void FakeMariadb::refuse_with(unsigned code) { state_->refusal = code; }
 void FakeMariadb::lose_packets(int count) { state_->to_lose = count; }
@@ -165,7 +171,20 @@ bool FakeMariadb::State::log_in(Client& client, const std::string& packet) {
   return client.admitted;
 }
 
+void FakeMariadb::State::answer_with_component(const Client& client) const {
+  const std::lock_guard lock(mutex);
+  if (component.empty()) return client.send(1, {"\xff"s + number(1205, 2) + "#HY000Lock wait timeout exceeded"});
+  std::vector<std::string> packets{"\x04"s, column("uuid"), column("view"), column("seqno"), column("name"), kEnd};
+  for (const auto& row : component) {
+    packets.emplace_back();
+    for (const auto& value : row) packets.back() += counted(value);
+  }
+  packets.push_back(kEnd);
+  client.send(1, packets);
+}
+
 void FakeMariadb::State::answer(const Client& client, const std::string& question) const {
+  if (question.find("mysql.wsrep_cluster") != std::string::npos) return answer_with_component(client);
   if (question.starts_with("SET ")) return client.send(1, {kOk});
   std::vector<std::string> packets{"\x02"s, column("name"), column("value"), kEnd};
   const std::lock_guard lock(mutex);

@@ -17,6 +17,8 @@ class FakeMariadb {
   FakeMariadb& operator=(const FakeMariadb&) = delete;
 
   void set(const std::string& variable, const std::string& value);
+  // The rows of mysql.wsrep_cluster joined with its members. Without any, the query fails as on a locked table.
+  void set_component(std::vector<std::vector<std::string>> rows);
   void refuse_with(unsigned code);         // each login; 0: none any more
   void hang(bool hangs);                   // no more answers to questions
   void lose_packets(int count);            // the next logins or queries get no answer

@@ -34,6 +34,7 @@ class Client {
   [[nodiscard]] bool try_send(const std::string& text) const {
     return ::send(socket_.get(), text.data(), text.size(), MSG_NOSIGNAL) == static_cast<ssize_t>(text.size());
   }
+  void stop_sending() const { EXPECT_EQ(::shutdown(socket_.get(), SHUT_WR), 0); }
   // Everything until the server closes; a connection that is reset is an error.
   [[nodiscard]] std::string receive() const {
     std::string all;
@@ -75,9 +76,18 @@ TEST_F(HealthServerTest, TakesWhatLoadBalancersSend) {
                               "OPTIONS * HTTP/1.1\r\nHost: db\r\n\r\n",
                               "GET /master?x=1 HTTP/1.0\r\nUser-Agent: KeepAliveClient\r\n\r\n",
                               "GET / HTTP/1.0\n\n",                              // typed into netcat
+                              "GET /\r\n",                                       // F5's default
+                              "GET /",
+                              "",
                               "POST / HTTP/1.1\r\nContent-Length: 4\r\n\r\nping"}) {
     EXPECT_THAT(ask(request), StartsWith("HTTP/1.1 200 OK\r\n")) << request;
   }
+}
+
+TEST_F(HealthServerTest, AnswersAClientThatClosesItsSendingSideAtOnce) {
+  const Client client(server_->port());
+  client.stop_sending();
+  EXPECT_THAT(client.receive(), StartsWith("HTTP/1.1 200 OK\r\n"));
 }
 
 TEST_F(HealthServerTest, GivesNoBodyToHead) {

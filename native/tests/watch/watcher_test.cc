@@ -41,7 +41,8 @@ class WatcherTest : public testing::Test {
 
   orchestrator::TemporaryDirectory directory_;
   std::string disabled_ = directory_.file("disabled");
-  WatcherSettings settings_{.released = directory_.file("released"), .runs = directory_.path()};
+  WatcherSettings settings_{.released = directory_.file("released"), .runs = directory_.path(),
+                            .components = directory_.file("components.json")};
   FakeOrchestrator orchestrator_;
   FakeSystemd systemd_;
 };
@@ -53,6 +54,17 @@ TEST_F(WatcherTest, TellsAtOnceThatTheServerFailed) {
   const auto failure = Clock::now();
   systemd_.set({.active_state = "failed", .result = "signal", .ran = true});
   EXPECT_LT(await("server", "failed") - failure, std::chrono::seconds(4));   // systemd would be asked after five
+}
+
+TEST_F(WatcherTest, ReportsRecordedComponentsWhileTheServerIsStopped) {
+  const ComponentRecords records{{.component = {"uuid", 3, 7, {"db1"}}, .to = 9, .since = 1, .invocation = "a"}};
+  ASSERT_TRUE(write_components(settings_.components, records).ok());
+  const auto watching = watcher();
+  const auto call = orchestrator_.next_call();
+  EXPECT_EQ(call.body.at("details").at("components"), to_json(records));
+  for (const auto& [name, value] : call.body.at("seen").as_object()) {
+    EXPECT_FALSE(value.is_structured()) << name << ": an orchestrator of 0.2.0 would refuse the call";
+  }
 }
 
 TEST_F(WatcherTest, StartsOneAgentRunWhenAskedForIt) {
