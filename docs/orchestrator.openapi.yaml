@@ -495,6 +495,22 @@ components:
             state_uuid: {type: string, nullable: true}
             seqno: {type: integer, nullable: true}
             agent: {type: string, description: 'idle, running or disabled'}
+            zero_uuid: {type: boolean, description: the server is Primary with a state UUID of all zeros}
+            rejects_queries: {type: boolean}
+            connections_full: {type: boolean}
+            full_disk: {type: string, description: a directory of the server that has no space left}
+        details:
+          type: object
+          description: at most 64 KiB of JSON, 8 levels deep; the plan finds its entries in `seen`
+          additionalProperties: true
+          properties:
+            settings: {type: object, description: 'some global variables of the server, as strings'}
+            components: {type: array, items: {type: object}, description: 'its last Primary components, oldest first'}
+        gauges:
+          type: object
+          description: >-
+            at most 32 plain values whose change is no change of the member's state; the plan finds them in `seen.gauges`
+          additionalProperties: true
     WatchReply:
       type: object
       required: [protocol, known, run]
@@ -517,7 +533,7 @@ components:
         clusters: {type: array, items: {$ref: '#/components/schemas/Overview'}}
     Overview:
       type: object
-      required: [cluster, plan, revision, health, state, size, problems, waits, members, decisions]
+      required: [cluster, plan, revision, health, state, size, bootstrapped, problems, notices, waits, members, decisions]
       properties:
         cluster: {type: string}
         plan: {type: string}
@@ -525,16 +541,29 @@ components:
         health: {type: string, enum: [healthy, unknown, degraded, blocked, down, failed]}
         state: {type: string}
         size: {type: integer, nullable: true, description: how many members it should have}
+        bootstrapped: {type: boolean, description: whether the plan says that the cluster has run}
+        notices:
+          type: array
+          description: what operators should know; it does not change the health
+          items:
+            type: object
+            required: [member, text, next]
+            properties:
+              member: {type: string, nullable: true, description: certname; null for the cluster as a whole}
+              text: {type: string}
+              next: {type: string, nullable: true}
         problems:
           type: array
           description: why it is not healthy
           items:
             type: object
-            required: [member, health, text, since_ms]
+            required: [member, health, text, detail, next, since_ms]
             properties:
               member: {type: string, nullable: true, description: certname; null for the cluster as a whole}
               health: {type: string}
               text: {type: string, description: 'of a member without its name, such as "is silent"'}
+              detail: {type: string, nullable: true, description: 'figures, such as how far the member is behind'}
+              next: {type: string, nullable: true, description: what to do; commands are in single quotes}
               since_ms: {type: integer, nullable: true}
         waits:
           type: array
@@ -561,6 +590,15 @@ components:
               state: {type: string, nullable: true, description: of the database server; as it was last heard}
               health: {type: string}
               position: {type: string, nullable: true, description: state UUID and sequence number}
+              old_position: {type: boolean, description: the position is from an earlier report}
+              replication:
+                type: object
+                nullable: true
+                properties:
+                  recv_queue: {type: integer}
+                  send_queue: {type: integer}
+                  lag_seconds: {type: integer}
+                  paused_percent: {type: integer, description: 'of the last 30 seconds, by flow control'}
               heard_ms: {type: integer, nullable: true}
               watched: {type: boolean, description: whether its watcher runs}
               agent: {type: string, nullable: true}

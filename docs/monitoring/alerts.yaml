@@ -13,6 +13,53 @@ groups:
             {{ $labels.cluster }}' shows what that waits for. If somebody stopped the servers, run
             'puppet galera start {{ $labels.cluster }}'.
 
+      # The orchestrator cannot tell a dead machine from one that it does not hear, so the health may be unknown or
+      # degraded. Left out: a new cluster, and one without watchers whose agents have not run since the orchestrator
+      # was restarted.
+      - alert: GaleraNoMemberServing
+        expr: >-
+          plan_orchestrator_members_serving == 0
+          unless on (job, instance, cluster) plan_orchestrator_cluster_bootstrapped == 0
+          unless on (job, instance, cluster) ALERTS{alertname="GaleraClusterDown", alertstate="firing"}
+          unless on (job, instance, cluster) (
+          max by (job, instance, cluster) (max_over_time(plan_orchestrator_member_watched[1d])) == 0
+          unless on (job, instance, cluster) plan_orchestrator_member_heard_timestamp_seconds)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: No member of {{ $labels.cluster }} is known to take writes
+          description: >-
+            'puppet galera status {{ $labels.cluster }}' shows the state of each member and the next step. If all are
+            silent, check whether their machines run and reach the orchestrator.
+
+      - alert: GaleraWritesStalled
+        expr: max by (job, instance, cluster) (plan_orchestrator_member_flow_control_paused_ratio) >= 0.95
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Flow control has stopped the writes of {{ $labels.cluster }}
+          description: >-
+            'puppet galera status {{ $labels.cluster }}' names the member that does not apply them, and the cause.
+
+      - alert: GaleraFlowControl
+        expr: max by (job, instance, cluster) (plan_orchestrator_member_flow_control_paused_ratio) > 0.5
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Flow control pauses the writes of {{ $labels.cluster }} more than half of the time
+          description: >-
+            The member with the longest RECV-Q in 'puppet galera status {{ $labels.cluster }}' is too slow. Check its
+            disk and load, or raise wsrep_slave_threads.
+
+      - alert: GaleraMemberBehind
+        expr: plan_orchestrator_member_lag_seconds >= 60
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.member }} is {{ $value | humanizeDuration }} behind the rest of {{ $labels.cluster }}'
+          description: >-
+            'puppet galera status {{ $labels.cluster }}' shows why. A backup may have left a lock or wsrep_desync behind.
+
       - alert: GaleraClusterBlocked
         expr: >-
           plan_orchestrator_blocked > 0

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include <boost/json/serialize.hpp>
+
 #include "orchestrator/service_state.h"
 #include "protocol/fields.h"
 #include "values/json.h"
@@ -12,8 +14,11 @@ namespace plan::orchestrator {
 namespace {
 
 constexpr const char* kFunction = "overview";   // of a plan that has one
-constexpr std::size_t kMaxSeenFields = 32, kMaxSeenText = 256;
+constexpr std::size_t kMaxSeenFields = 32, kMaxSeenText = 256, kMaxDetailBytes = 64 * 1024;
+constexpr int kMaxDetailDepth = 8;
 constexpr std::chrono::seconds kWithoutWatcher{60};
+constexpr const char* kFixThePlan =
+    "'journalctl -u plan-orchestrator' shows the error; fix the plan, and run 'puppet agent -t' on the orchestrator's host";
 
 std::int64_t milliseconds(Instant instant) { return instant.time_since_epoch().count(); }
 
@@ -21,20 +26,47 @@ std::string_view worse(std::string_view one, std::string_view other) {
   return std::find(kHealths.begin(), kHealths.end(), one) < std::find(kHealths.begin(), kHealths.end(), other) ? one : other;
 }
 
-// Positions change all the time, and nothing follows from that.
+// Positions and gauges change all the time, while the member stays what it is.
 boost::json::object without_position(boost::json::object seen) {
   seen.erase("seqno");
+  seen.erase("gauges");
   return seen;
 }
 
-void check_seen(const boost::json::object* seen, protocol::Fields& fields) {
+void check_plain(std::string_view field, const boost::json::object* seen, protocol::Fields& fields) {
   if (seen == nullptr) return;
-  if (seen->size() > kMaxSeenFields) return fields.fail("seen", "has more than " + std::to_string(kMaxSeenFields) + " fields");
+  if (seen->size() > kMaxSeenFields) return fields.fail(field, "has more than " + std::to_string(kMaxSeenFields) + " fields");
   for (const auto& [name, value] : *seen) {
     const bool plain = !value.is_structured() && (!value.is_string() || value.get_string().size() <= kMaxSeenText);
-    if (!plain) return fields.fail("seen", "expected plain values of at most " + std::to_string(kMaxSeenText) + " bytes");
+    if (!plain) return fields.fail(field, "expected plain values of at most " + std::to_string(kMaxSeenText) + " bytes");
   }
-  if (const auto value = values::from_json(*seen); !value) fields.fail("seen", value.error().message);   // the plan gets it
+}
+
+void check_details(const boost::json::object& details, protocol::Fields& fields) {
+  const std::string text = boost::json::serialize(details);
+  if (const auto small = values::parse_json(text, kMaxDetailBytes, kMaxDetailDepth); !small) fields.fail("details", small.error().message);
+  if (text.find(R"("__ptype":)") != std::string::npos) fields.fail("details", "expected plain JSON, without '__ptype'");
+}
+
+// What the plan gets as `seen`: that field, with the entries of `details`, and with `gauges` under this name.
+boost::json::object read_seen(protocol::Fields& fields) {
+  const auto* seen = fields.object("seen");
+  const auto* details = fields.object("details", false);
+  const auto* gauges = fields.object("gauges", false);
+  check_plain("seen", seen, fields);
+  check_plain("gauges", gauges, fields);
+  if (details != nullptr) check_details(*details, fields);
+  if (seen == nullptr || fields.error()) return {};
+  boost::json::object all = *seen;
+  if (details != nullptr) all.insert(details->begin(), details->end());
+  if (gauges != nullptr) all["gauges"] = *gauges;
+  if (const auto value = values::from_json(all); !value) fields.fail("seen", value.error().message);
+  return all;
+}
+
+bool same_gauges(const boost::json::object& one, const boost::json::object& other) {
+  const auto *mine = one.if_contains("gauges"), *theirs = other.if_contains("gauges");
+  return mine == nullptr || theirs == nullptr ? mine == theirs : *mine == *theirs;
 }
 
 // How long a member has not been heard.
@@ -92,11 +124,15 @@ bool is_overview(const boost::json::value& answer) {
     const auto* its = one.if_object();
     return its != nullptr && its->contains("member") && is_process(its->at("member")) && its->contains("state") && its->contains("run") && has_health(*its);
   };
-  const auto is_problem = [](const boost::json::value& one) {
+  const auto is_notice = [](const boost::json::value& one) {
     const auto* its = one.if_object();
-    return its != nullptr && its->contains("member") && (its->at("member").is_null() || is_process(its->at("member"))) && has_health(*its) &&
+    return its != nullptr && its->contains("member") && (its->at("member").is_null() || is_process(its->at("member"))) &&
            its->contains("text") && its->at("text").is_string();
   };
+  const auto is_problem = [&](const boost::json::value& one) { return is_notice(one) && has_health(one.get_object()); };
+  if (const auto* notices = all->if_contains("notices")) {
+    if (!notices->is_array() || !std::all_of(notices->get_array().begin(), notices->get_array().end(), is_notice)) return false;
+  }
   return std::all_of(members->get_array().begin(), members->get_array().end(), is_member) &&
          std::all_of(problems->get_array().begin(), problems->get_array().end(), is_problem);
 }
@@ -129,7 +165,7 @@ boost::json::value waits(const engine::Engine& engine) {
 boost::json::object member(const Conversation* known, const boost::json::object& told, Instant now, std::chrono::milliseconds report_age) {
   boost::json::object json{{"certname", nullptr}, {"resource", nullptr}, {"role", nullptr}, {"plan", nullptr}, {"state", nullptr},
                            {"health", nullptr}, {"position", nullptr}, {"heard_ms", nullptr}, {"watched", false},
-                           {"agent", nullptr}, {"run", nullptr}};
+                           {"agent", nullptr}, {"run", nullptr}, {"old_position", false}, {"replication", nullptr}};
   for (const auto& [name, value] : told) {
     if (name != "member") json[name] = value;
   }
@@ -158,11 +194,29 @@ boost::json::array problems(const boost::json::value& answer, const Known& known
   for (const auto& problem : answer.at("problems").as_array()) {
     boost::json::object one = problem.as_object();
     const auto* conversation = who(known, problem.at("member"));
-    one["since_ms"] = conversation == nullptr ? nullptr : Hearing(*conversation, now, report_age).since_ms();
+    one.emplace("since_ms", conversation == nullptr ? nullptr : Hearing(*conversation, now, report_age).since_ms());
+    one.emplace("detail", nullptr);
+    one.emplace("next", nullptr);
     if (one["member"].is_object()) one["member"] = problem.at("member").at("certname");
     list.push_back(std::move(one));
   }
   return list;
+}
+
+boost::json::array notices(const boost::json::value& answer) {
+  const auto* given = answer.as_object().if_contains("notices");
+  boost::json::array list = given == nullptr ? boost::json::array() : given->as_array();
+  for (auto& notice : list) {
+    boost::json::object& one = notice.as_object();
+    if (one["member"].is_object()) one["member"] = boost::json::value(one["member"].at("certname"));
+    one.emplace("next", nullptr);
+  }
+  return list;
+}
+
+// One that the orchestrator finds itself, and not the plan.
+boost::json::object own_problem(std::string_view health, std::string_view text, std::string_view next) {
+  return {{"member", nullptr}, {"health", health}, {"text", text}, {"detail", nullptr}, {"next", next}, {"since_ms", nullptr}};
 }
 
 }  // namespace
@@ -187,8 +241,7 @@ Result<Service::Watched> Service::watch(std::string_view peer, const values::Pro
   Watched watched;
   watched.known = fields.optional_text("known");
   watched.wait = std::chrono::milliseconds(std::min<std::uint64_t>(fields.optional_number("wait_ms"), protocol::kMaxWait.count()));
-  const boost::json::object* seen = fields.object("seen");
-  check_seen(seen, fields);
+  boost::json::object seen = read_seen(fields);
   if (fields.error()) return refuse(*fields.error());
   Process* process = state.served(title);
   const auto found = process == nullptr ? state.conversations.end()
@@ -199,9 +252,9 @@ Result<Service::Watched> Service::watch(std::string_view peer, const values::Pro
   now = state.advance(now);
   watched.key = found->first;
   auto& sighting = found->second.sighting;
-  const bool same = sighting && without_position(sighting->seen) == without_position(*seen);
-  if (!same) process->view.ages.clear();
-  sighting = Sighting{*seen, now, same ? sighting->since : now};
+  const bool same = sighting && without_position(sighting->seen) == without_position(seen);
+  if (!same || !same_gauges(sighting->seen, seen)) process->view.ages.clear();
+  sighting = Sighting{std::move(seen), now, same ? sighting->since : now};
   state.watched = true;
   return watched;
 }
@@ -242,7 +295,7 @@ Told Service::State::ask_overview(const Process& process, Instant now, std::chro
   }
   log(LogLevel::error, process.declaration.title + ": the plan cannot say how it is: " + problem);
   nothing.at("health") = "unknown";
-  nothing.at("problems").as_array().push_back({{"member", nullptr}, {"health", "unknown"}, {"text", "the plan cannot say how it is: " + problem}});
+  nothing.at("problems").as_array().push_back(own_problem("unknown", "the plan cannot say how it is: " + problem, kFixThePlan));
   return {std::move(nothing)};
 }
 
@@ -266,8 +319,10 @@ bool Service::State::review(Process& process, Instant now, Reviewed& result) {
   follow_changes(process, told, ages, now);
   boost::json::value& answer = told.answer;
   std::map<std::pair<std::string, std::string>, std::string> reasons;
+  for (auto& one : answer.at("problems").as_array()) one.as_object().erase("detail");
   for (auto& one : answer.at("members").as_array()) {
     one.as_object().erase("position");
+    one.as_object().erase("replication");
     const auto& run = one.at("run");
     if (run.is_string()) reasons[{one.at("member").at("certname").as_string().c_str(), one.at("member").at("resource").as_string().c_str()}] = run.get_string().c_str();
   }
@@ -321,10 +376,17 @@ boost::json::value Service::overview(std::string_view title, Instant now, std::c
   // A plan that does not name a member has not made it one yet.
   const boost::json::object unnamed = told.by_plan ? boost::json::object{{"health", "unknown"}} : boost::json::object{};
   for (const auto& [_, conversation] : known) members.push_back(member(conversation, unnamed, now, report_age));
+  const std::string health = state_->health_of(*process, told, ages);
+  if (health == "failed") troubles.push_back(own_problem(health, "the plan has failed", kFixThePlan));
+  if (health == "unknown" && troubles.empty()) {
+    troubles.push_back(own_problem(health, "not all members were heard lately", "run 'puppet agent -t' on each"));
+  }
+  const auto* bootstrapped = answer.as_object().if_contains("bootstrapped");
   boost::json::value shown = boost::json::object{
       {"cluster", process->declaration.title}, {"plan", process->declaration.plan}, {"revision", std::max(process->revision, process->shown)},
-      {"health", state_->health_of(*process, told, ages)}, {"state", engine.state_name()}, {"size", answer.at("size")},
-      {"problems", std::move(troubles)}, {"waits", of_all}, {"members", std::move(members)}, {"decisions", answer.at("decisions")}};
+      {"health", health}, {"state", engine.state_name()}, {"size", answer.at("size")},
+      {"problems", std::move(troubles)}, {"waits", of_all}, {"members", std::move(members)}, {"decisions", answer.at("decisions")},
+      {"notices", notices(answer)}, {"bootstrapped", bootstrapped != nullptr && *bootstrapped == true}};
   redact(shown);
   return shown;
 }

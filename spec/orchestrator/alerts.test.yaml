@@ -21,6 +21,47 @@ tests:
                 The members start the cluster again by themselves when their agents run. 'puppet galera status a' shows what
                 that waits for. If somebody stopped the servers, run 'puppet galera start a'.
 
+  - name: no member serves; not for a new cluster, one that is down, a gap, or one without watchers after a restart
+    interval: 30s
+    input_series:
+      - {series: 'plan_orchestrator_members_serving{cluster="dead"}', values: '3x3 0x20'}
+      - {series: 'plan_orchestrator_cluster_bootstrapped{cluster="dead"}', values: '1x24'}
+      - {series: 'plan_orchestrator_member_watched{cluster="dead", member="db1"}', values: '1x5 0x20'}
+      - {series: 'plan_orchestrator_members_serving{cluster="dead without watchers"}', values: '3x3 0x20'}
+      - {series: 'plan_orchestrator_member_watched{cluster="dead without watchers", member="db1"}', values: '0x24'}
+      - {series: 'plan_orchestrator_member_heard_timestamp_seconds{cluster="dead without watchers", member="db1"}', values: '1x24'}
+      - {series: 'plan_orchestrator_members_serving{cluster="not heard yet"}', values: '3x3 0x20'}
+      - {series: 'plan_orchestrator_member_watched{cluster="not heard yet", member="db1"}', values: '0x24'}
+      - {series: 'plan_orchestrator_members_serving{cluster="new"}', values: '0x24'}
+      - {series: 'plan_orchestrator_cluster_bootstrapped{cluster="new"}', values: '0x24'}
+      - {series: 'plan_orchestrator_members_serving{cluster="down"}', values: '3x3 0x20'}
+      - {series: 'plan_orchestrator_cluster_health{cluster="down", health="down"}', values: '0x3 1x20'}
+      - {series: 'plan_orchestrator_members_serving{cluster="gap"}', values: '3x4 0 0 3x20'}
+    promql_expr_test:
+      - expr: count(ALERTS{severity="critical", alertstate="firing", cluster!=""}) by (alertname, cluster)
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="GaleraNoMemberServing", cluster="dead"}', value: 1}
+          - {labels: '{alertname="GaleraNoMemberServing", cluster="dead without watchers"}', value: 1}
+          - {labels: '{alertname="GaleraClusterDown", cluster="down"}', value: 1}
+
+  - name: flow control that stops writes, slows them, or passes; a member that stays behind, and a backup that ends
+    interval: 1m
+    input_series:
+      - {series: 'plan_orchestrator_member_flow_control_paused_ratio{cluster="stalls", member="db1"}', values: '0x17 1x5'}
+      - {series: 'plan_orchestrator_member_flow_control_paused_ratio{cluster="stalls", member="db2"}', values: '0x17 1x5'}
+      - {series: 'plan_orchestrator_member_flow_control_paused_ratio{cluster="slow", member="db1"}', values: '0.7x22'}
+      - {series: 'plan_orchestrator_member_flow_control_paused_ratio{cluster="burst", member="db1"}', values: '0x14 0.9x4 1 0'}
+      - {series: 'plan_orchestrator_member_lag_seconds{cluster="locked", member="db3"}', values: '0+60x22'}
+      - {series: 'plan_orchestrator_member_lag_seconds{cluster="backup", member="db3"}', values: '0x12 60+60x7 0'}
+    promql_expr_test:
+      - expr: count(ALERTS{alertstate="firing", cluster!=""}) by (alertname, cluster)
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="GaleraWritesStalled", cluster="stalls"}', value: 1}
+          - {labels: '{alertname="GaleraFlowControl", cluster="slow"}', value: 1}
+          - {labels: '{alertname="GaleraMemberBehind", cluster="locked"}', value: 1}
+
   - name: a cluster that waits for an operator, and one whose plan has failed
     interval: 1m
     input_series:

@@ -12,6 +12,8 @@ RSpec.describe 'docs/monitoring' do
     @cluster = FormedCluster.new
     @cluster.members.each_key { |name| @cluster.see(name) }
     @cluster.see('db1.example.com', local_state: 'Donor/Desynced')
+    @cluster.see('db2.example.com', gauges: { recv_queue: 9, send_queue: 2, lag_seconds: 3, paused_percent: 40 },
+                                    details: { settings: { innodb_doublewrite: 'OFF' } })
     @cluster.see('db3.example.com', server: 'failed', cluster_status: nil, local_state: nil, sql: 'none')
     @metrics = @cluster.get('/metrics')
   end
@@ -56,6 +58,13 @@ RSpec.describe 'docs/monitoring' do
       'plan_orchestrator_member_serving{cluster="cluster_1",member="db1.example.com"} 1',
       'plan_orchestrator_member_serving{cluster="cluster_1",member="db3.example.com"} 0',
       'plan_orchestrator_member_seqno{cluster="cluster_1",member="db1.example.com"} 42',
+      'plan_orchestrator_cluster_bootstrapped{cluster="cluster_1"} 1',
+      'plan_orchestrator_notices{cluster="cluster_1"} 1',
+      'plan_orchestrator_member_watched{cluster="cluster_1",member="db2.example.com"} 1',
+      'plan_orchestrator_member_recv_queue{cluster="cluster_1",member="db2.example.com"} 9',
+      'plan_orchestrator_member_send_queue{cluster="cluster_1",member="db2.example.com"} 2',
+      'plan_orchestrator_member_lag_seconds{cluster="cluster_1",member="db2.example.com"} 3',
+      'plan_orchestrator_member_flow_control_paused_ratio{cluster="cluster_1",member="db2.example.com"} 0.4',
       'plan_orchestrator_member_run_wanted{cluster="cluster_1",member="db3.example.com"} 1'
     )
     heard = @metrics[/^plan_orchestrator_member_heard_timestamp_seconds\{.*db1.*\} (\d+)$/, 1].to_i

@@ -92,6 +92,19 @@ RSpec.describe 'the page of the orchestrator' do
     expect(browser.complaints).to be_empty
   end
 
+  it 'shows next steps, notices, lag and old positions' do
+    behind = Clusters.member(2, replication: { recv_queue: 900, send_queue: 1, lag_seconds: 75, paused_percent: 40 })
+    members = [behind, Clusters.member(3, old_position: true, replication: nil)]
+    problem = { member: 'db2', health: 'degraded', text: 'is desynced', detail: '75 s behind', next: "run 'kill it'" }
+    notice = { member: 'db1', text: 'runs with sync_binlog = 0', next: 'set it to 1' }
+    visit Clusters.healthy(members: members, problems: [problem], notices: [notice])
+    expect(browser.text('#wrong')).to match(/db2 is desynced; 75 s behind\s+Next: run\s+kill it\s+Copy/)
+    expect(browser.text('#noticed')).to match(/db1 runs with sync_binlog = 0\s+Next: set it to 1/)
+    expect(browser.text('#members tr:first-child')).to include('lag 75 s, paused 40%', 'queued: 900 in, 1 out')
+    expect(browser.text('#members tr:last-child')).to include('48201 (old)')
+    expect(browser.complaints).to be_empty
+  end
+
   it 'lists several clusters with the worst first, and leads to each' do
     visit Clusters.healthy('a'), Clusters.one_failed('b'), Clusters.stopped('c/d ?#'), Clusters.healthy('e'),
           Clusters.healthy('f', health: 'blocked')
@@ -110,12 +123,13 @@ RSpec.describe 'the page of the orchestrator' do
     member = Clusters.member(1, certname: nasty, resource: nasty, plan: nasty, state: nasty, health: nasty,
                                 agent: nasty, position: "#{nasty}:7", run: nasty)
     visit Clusters.healthy(nasty, state: nasty, health: nasty, members: [member, member.merge(resource: "#{nasty}2")],
-                                  problems: [{ member: nasty, health: nasty, text: nasty, since_ms: nil }] * 2,
+                                  problems: [%i[member health text detail next].to_h { |key| [key, nasty] }] * 2,
+                                  notices: [{ member: nasty, text: nasty, next: nasty }],
                                   waits: [{ for: nasty, risk: nasty, next: "#{nasty} 'run #{nasty}'", since_ms: nil }],
                                   decisions: [{ decision: nasty, member: nasty, by: nasty }]),
           events: Clusters.events([1, nasty, nasty])
     browser.await('the timeline') { browser.text('#events').include?(nasty) }
-    %w[#cluster-title #cluster-health #problems #waits #members #decisions].each do |part|
+    %w[#cluster-title #cluster-health #problems #notices #waits #members #decisions].each do |part|
       expect(browser.text(part)).to include(nasty), part
     end
     expect(browser.run('return document.querySelectorAll("main img, main script").length')).to eq 0

@@ -13,12 +13,13 @@ module Clusters
   def member(number, **changes)
     { certname: "db#{number}.example.com", resource: 'Galera::Host[member]', role: number - 1,
       plan: number == 1 ? 'galera::leader' : 'galera::follower', state: 'Primary/Synced', health: 'healthy',
-      position: "#{HISTORY}:48201", heard_ms: ago(1), watched: true, agent: 'idle', run: nil }.merge(changes)
+      position: "#{HISTORY}:48201", heard_ms: ago(1), watched: true, agent: 'idle', run: nil, old_position: false,
+      replication: { recv_queue: 0, send_queue: 0, lag_seconds: 0, paused_percent: 0 } }.merge(changes)
   end
 
   def healthy(title = 'cluster_1', **changes)
     { cluster: title, plan: 'galera::cluster', revision: 1, health: 'healthy', state: 'born', size: 3, problems: [],
-      waits: [], members: [1, 2, 3].map { |number| member(number) }, decisions: [] }.merge(changes)
+      notices: [], waits: [], members: [1, 2, 3].map { |number| member(number) }, decisions: [] }.merge(changes)
   end
 
   # One database server has failed, and its agent does not run.

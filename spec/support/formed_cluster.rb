@@ -29,7 +29,8 @@ class FormedCluster
 
   # What the watcher of a member sees; its agent's answer.
   def see(certname, changes = {})
-    @members.fetch(certname).see(SERVES.merge(changes))
+    more = changes.slice(:details, :gauges)
+    @members.fetch(certname).see(SERVES.merge(changes).reject { |name, _| more.key?(name) }, more)
   end
 
   def get(path)
@@ -62,8 +63,8 @@ class FormedCluster
       @heard = answer['messages'].last['sequence'] unless answer['messages'].empty?
     end
 
-    def see(seen)
-      post('watch', known: '', wait_ms: 0, seen: seen)
+    def see(seen, more = {})
+      post('watch', known: '', wait_ms: 0, seen: seen, **more)
     end
 
     private

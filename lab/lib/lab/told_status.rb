@@ -49,6 +49,7 @@ module Lab
       wrong = watched.filter_map { |member| difference_of(member, metrics) }
       shown = metrics.scan(HEALTH).to_h[Settings::CLUSTER]
       wrong << "the metrics say #{shown}, the overview #{overview['health']}" if shown != overview['health']
+      wrong << "it is #{overview['health']} without a next step" if lacks_next_step?(overview)
       wrong.join('; ') unless wrong.empty?
     end
 
@@ -57,10 +58,21 @@ module Lab
       serves = member['plan'] == ARBITRATOR ? runs_arbitrator?(machine) : serves?(machine)
       told = member['health'] == 'healthy'
       measured = metrics.scan(SERVING).to_h[member['certname']] == '1'
-      return if [told, measured] == [serves, serves]
+      return if told == measured && (told == serves || (serves && impaired?(member)))
 
       "#{machine.name} #{serves ? 'serves' : 'does not serve'}, and is shown as #{member['state']} " \
         "(#{member['health']}, metric #{measured ? 1 : 0})"
+    end
+
+    # It is Primary, but lags or refuses clients. The scenarios in health.rb check the causes.
+    def impaired?(member)
+      member['health'] == 'degraded' && %w[Primary/Synced Primary/Donor/Desynced].include?(member['state'])
+    end
+
+    # An orchestrator of an earlier release has neither notices nor next steps for problems.
+    def lacks_next_step?(overview)
+      overview.key?('notices') && overview['health'] != 'healthy' &&
+        (overview['problems'] + overview['waits']).none? { |one| one['next'] }
     end
 
     # It has no data, and answers no SQL.

@@ -27,8 +27,11 @@ Puppet::Face.define(:galera, '0.1.0') do
       eleven. For a member without a watcher, STATE is what its last agent run reported, and SEEN is when; that counts for as
       long as agent runs are apart.
 
+      Each problem comes with a next step. Notices, such as a setting that weakens durability, do not change the health.
+      LAG, RECV-Q and SEND-Q show how far a member is behind; PAUSED is the share of the last 30 s with flow control.
+
       Exit codes: 0 all clusters are healthy; 1 unknown: a member is silent, or nothing is known; 2 a cluster is degraded
-      (members have not joined, or do not serve), blocked (it waits for something), down (no member is Primary) or failed.
+      (members are missing, or do not take writes), blocked (it waits for something), down (no member is Primary) or failed.
     TEXT
     returns "A hash: 'source', 'health', 'note' and 'clusters', each with its members."
     examples <<-TEXT

@@ -14,9 +14,11 @@ module PuppetX
     #   {'source' => 'orchestrator', 'health' => 'blocked', 'note' => nil, 'clusters' => [
     #     {'cluster' => 'c1', 'health' => 'blocked', 'state' => 'unborn', 'size' => 3, 'waits_for' => ['…'],
     #      'doubts' => ['db3 is silent (for 2 h)'],
+    #      'problems' => [{'member' => 'db3', 'text' => 'is silent', 'detail' => nil, 'next' => '…'}], # as doubts
+    #      'notices' => [{'member' => 'db1', 'text' => 'runs with …', 'next' => '…'}],
     #      'members' => [{'certname' => 'db1', 'resource' => 'Galera::Host[m]', 'role' => 0, 'plan' => 'galera::leader',
     #                     'seen' => '2026-01-31T12:00:00Z', 'state' => 'Primary/Synced', 'position' => '…:9',
-    #                     'run' => nil}],
+    #                     'old_position' => false, 'replication' => {'lag_seconds' => 0, …}, 'run' => nil}],
     #      'decisions' => [{'decision' => 'exclude', 'member' => 'db3', 'by' => 'root', 'round' => 1,
     #                       'known' => {'db1' => 'at position 9 of …'}}]}]}
     module ClusterStatus
@@ -64,20 +66,28 @@ module PuppetX
                         .merge('role' => nil, 'state' => written['states'].join(', '))
         { 'cluster' => variables['cluster'], 'health' => judge.of_process(written['ended'], waits_for, doubt),
           'state' => nil, 'size' => nil, 'waits_for' => waits_for, 'doubts' => [doubt&.last].compact,
-          'members' => [member], 'decisions' => [] }
+          'problems' => own_problems(doubt), 'notices' => [], 'members' => [member], 'decisions' => [] }
+      end
+
+      def own_problems(doubt)
+        doubt ? [{ 'member' => nil, 'text' => doubt.last, 'detail' => nil, 'next' => "run 'puppet agent -t'" }] : []
       end
 
       # ---- for people
 
       HEADING = %w[MEMBER RESOURCE ROLE PLAN STATE SEEN].freeze
       MEMBERS_HEADING = %w[CLUSTER MEMBER ROLE STATE POSITION SEEN].freeze
+      REPLICATION_HEADING = %w[LAG RECV-Q SEND-Q PAUSED].freeze
 
       # What `members` gave
       def members_table(members)
         return 'no members are known' if members.empty?
 
         keys = MEMBERS_HEADING.map(&:downcase)
-        rows = members.map { |member| member.merge('member' => member['certname']).values_at(*keys) }
+        rows = members.map do |member|
+          position = member['old_position'] ? "#{member['position']} (old)" : member['position']
+          member.merge('member' => member['certname'], 'position' => position).values_at(*keys)
+        end
         Plan::Table.lines([MEMBERS_HEADING, *rows]).join("\n")
       end
 
@@ -93,10 +103,35 @@ module PuppetX
         present = members.count { |member| member['role'] }.then { |cast| cast.zero? ? members.size : cast }
         count = cluster['size'] ? "#{present} of #{cluster['size']} members" : "#{members.size} member(s)"
         head = "#{cluster['cluster']}: #{[cluster['health'], cluster['state'], count].grep(/./).join(', ')}"
+        [Plan::Table.printable(head), *reasons_of(cluster).map { |text| "  #{Plan::Table.printable(text)}" },
+         *Plan::Table.lines(rows_of(members)).map { |line| "  #{line}" }]
+      end
+
+      def reasons_of(cluster)
+        problems = cluster['doubts'].zip(cluster['problems']).flat_map { |text, problem| with_next(text, problem) }
+        notices = cluster['notices'].flat_map do |notice|
+          with_next(['notice:', notice['member'], notice['text']].compact.join(' '), notice)
+        end
+        cluster['waits_for'].map { |text| "waits for #{text}" } + problems + notices
+      end
+
+      def with_next(text, entry)
+        entry['next'] ? [text, "  next: #{entry['next']}"] : [text]
+      end
+
+      # The columns about replication come last, and only if some watcher measures it.
+      def rows_of(members)
         rows = members.map { |member| member.values_at('certname', 'resource', 'role', 'plan', 'state', 'seen') }
-        reasons = cluster['waits_for'].map { |text| "waits for #{text}" } + cluster['doubts']
-        [Plan::Table.printable(head), *reasons.map { |text| "  #{Plan::Table.printable(text)}" },
-         *Plan::Table.lines([HEADING, *rows]).map { |line| "  #{line}" }]
+        return [HEADING, *rows] if members.none? { |member| member['replication'] }
+
+        [HEADING + REPLICATION_HEADING, *rows.zip(members).map { |row, member| row + figures(member['replication']) }]
+      end
+
+      def figures(measured)
+        return [nil] * REPLICATION_HEADING.size unless measured
+
+        lag, received, to_send, paused = measured.values_at('lag_seconds', 'recv_queue', 'send_queue', 'paused_percent')
+        ["#{lag}s", received, to_send, "#{paused}%"]
       end
     end
   end

@@ -36,8 +36,15 @@ module PuppetX
         loop do
           revision, found = @api.news(@cluster, revision, LOOK_MS)
           found['members'].each { |member| tell_member(member) }
-          return found if found['health'] == 'healthy' || now > deadline
+          return found if found['health'] == 'healthy' || only_lacks_members?(found) || now > deadline
         end
+      end
+
+      # No agent run brings back a member that was excluded.
+      def only_lacks_members?(overview)
+        members = overview['members'].select { |member| member['role'] }
+        overview['health'] == 'degraded' && members.size.between?(1, overview['size'].to_i - 1) &&
+          members.all? { |member| member['health'] == 'healthy' }
       end
 
       def now

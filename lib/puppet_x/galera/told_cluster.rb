@@ -18,19 +18,22 @@ module PuppetX
         @overview.slice('cluster', 'health', 'state', 'size', 'decisions')
                  .merge('waits_for' => @overview['waits'].map { |wait| wait['text'] },
                         'doubts' => @overview['problems'].map { |problem| doubt(problem) },
+                        'problems' => @overview['problems'].map { |one| one.slice('member', 'text', 'detail', 'next') },
+                        'notices' => @overview.fetch('notices', []),
                         'members' => @overview['members'].map { |member| member(member) })
       end
 
       private
 
       def member(told)
-        told.slice('certname', 'resource', 'role', 'plan', 'state', 'position', 'run')
+        told.slice('certname', 'resource', 'role', 'plan', 'state', 'position', 'old_position', 'replication', 'run')
             .merge('seen' => time(told['heard_ms'])&.iso8601)
       end
 
       def doubt(problem)
         since = time(problem['since_ms'])
-        [problem['member'], problem['text'], since && "(for #{Health.span(@now - since)})"].compact.join(' ')
+        text = [problem['member'], problem['text'], since && "(for #{Health.span(@now - since)})"].compact.join(' ')
+        [text, problem['detail']].compact.join('; ')
       end
 
       def time(milliseconds)

@@ -123,6 +123,12 @@ class Health {
       const auto& all = cluster.at("members").as_array();
       page.sample(std::to_string(std::count_if(all.begin(), all.end(), serves)), {{"cluster", text(cluster.at("cluster"))}});
     }
+    page.family("cluster_bootstrapped", "gauge", "1 once the cluster has run.");
+    for (const auto& cluster : clusters_) page.sample(cluster.at("bootstrapped") == true ? "1" : "0", {{"cluster", text(cluster.at("cluster"))}});
+    page.family("notices", "gauge", "Things that an operator should know, and that do not change the health.");
+    for (const auto& cluster : clusters_) {
+      page.sample(std::to_string(cluster.at("notices").as_array().size()), {{"cluster", text(cluster.at("cluster"))}});
+    }
     add_by_member(page, "member_serving", "1 while the member serves.", [](const auto& member) { return serves(member) ? "1" : "0"; });
     add_by_member(page, "member_heard_timestamp_seconds", "When its watcher or its agent was last heard.", [](const auto& member) {
       const auto& heard = member.at("heard_ms");
@@ -132,9 +138,25 @@ class Health {
                   [](const auto& member) { return seqno(member.at("position")); });
     add_by_member(page, "member_run_wanted", "1 while the agent of the member is asked to run.",
                   [](const auto& member) { return member.at("run").is_string() ? "1" : "0"; });
+    add_by_member(page, "member_watched", "1 while the member has a watcher.",
+                  [](const auto& member) { return member.at("watched") == true ? "1" : "0"; });
+    add_figure(page, "member_recv_queue", "Write sets that the member has received and not applied.", "recv_queue");
+    add_figure(page, "member_send_queue", "Write sets that the member waits to send.", "send_queue");
+    add_figure(page, "member_lag_seconds", "How long the oldest write set that it has not applied has waited.", "lag_seconds");
+    add_figure(page, "member_flow_control_paused_ratio", "Share of the last 30 seconds in which its writes were paused.",
+               "paused_percent", 0.01);
   }
 
  private:
+  // One of a member's `replication`
+  void add_figure(Page& page, std::string_view name, std::string_view help, std::string_view field, double unit = 1) const {
+    add_by_member(page, name, help, [&](const boost::json::value& member) {
+      const auto* figures = member.at("replication").if_object();
+      const auto* figure = figures == nullptr ? nullptr : figures->if_contains(field);
+      return figure != nullptr && figure->is_int64() ? text_of(static_cast<double>(figure->get_int64()) * unit) : "";
+    });
+  }
+
   static bool serves(const boost::json::value& member) { return text(member.at("health")) == "healthy"; }
 
   // `number` is "" for members without a sample. Of several processes of a node the first one counts.

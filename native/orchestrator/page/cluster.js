@@ -1,7 +1,7 @@
 // One cluster: what is wrong first, then what to do, then who is in it.
 
 import { byId, element, foreign, show } from './dom.js';
-import { badge, members, past, problems, sign, todo } from './parts.js';
+import { badge, members, notices, past, problems, sign, todo } from './parts.js';
 
 /** @typedef {import('./feed.js').Cluster} Cluster */
 /** @typedef {import('./feed.js').Member} Member */
@@ -25,6 +25,7 @@ export function showCluster(cluster) {
   show(byId('plan'), foreign(cluster.plan));
   showSection('wrong', 'problems', problems(cluster));
   showSection('waiting', 'waits', todo(cluster));
+  showSection('noticed', 'notices', notices(cluster));
   showSection('members-section', 'members', cluster.members.map((one) => row(one, cluster)));
   showSection('decided', 'decisions', cluster.decisions.map((one) => element('li', {},
     foreign([one.decision, one.member].filter(Boolean).join(' ')), ' by ', foreign(one.by ?? 'an unknown operator'))));
@@ -40,7 +41,8 @@ function row(member, cluster) {
     element('th', { role: 'rowheader', scope: 'row' }, element('div', {}, foreign(member.certname), several ? element('div', { class: 'quiet' }, foreign(member.resource)) : null)),
     cell('State', element('div', { class: 'signed' }, sign(member.health), foreign(member.state ?? member.health))),
     cell('Role', ...role(member)),
-    cell('Position', ...position(member)),
+    cell('Position', ...position(member), member.old_position ? element('span', { class: 'quiet' }, ' (old)') : null),
+    cell('Replication', ...replication(member)),
     cell('Agent', ...agent(member)));
 }
 
@@ -66,6 +68,14 @@ function position(member) {
   const [, uuid, seqno] = /^(.*):(-?\d+)$/s.exec(member.position ?? '') ?? [];
   if (seqno === undefined) return [member.position === null ? element('span', { class: 'quiet' }, 'unknown') : foreign(member.position)];
   return [element('span', { title: member.position ?? '' }, element('span', { class: 'quiet' }, foreign(uuid.split('-')[0]), ':'), element('span', { class: 'number' }, seqno))];
+}
+
+/** @param {Member} member */
+function replication(member) {
+  if (!member.replication) return [element('span', { class: 'quiet' }, 'unknown')];
+  const { lag_seconds: lag, recv_queue: received, send_queue: toSend, paused_percent: paused } = member.replication;
+  return [element('span', { class: 'number' }, `lag ${lag} s, paused ${paused}%`),
+    element('div', { class: 'quiet number' }, `queued: ${received} in, ${toSend} out`)];
 }
 
 /** @param {Member} member */

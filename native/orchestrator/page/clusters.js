@@ -1,7 +1,7 @@
 // All clusters at a glance: those that need somebody first, with what is wrong and what to do.
 
 import { byId, element, foreign, show } from './dom.js';
-import { badge, members, problems, rank, todo } from './parts.js';
+import { badge, members, notices, problems, rank, todo } from './parts.js';
 
 /** @typedef {import('./feed.js').Cluster} Cluster */
 
@@ -21,11 +21,12 @@ export function showClusters(clusters) {
 
 /** @param {Cluster} cluster */
 function card(cluster) {
-  const wrong = problems(cluster), next = todo(cluster);
+  const wrong = problems(cluster), next = todo(cluster), known = notices(cluster);
   return element('li', { 'data-key': cluster.cluster, class: 'card' },
     element('div', { class: 'title' },
       element('h2', {}, element('a', { href: link(cluster.cluster) }, foreign(cluster.cluster))), ' ',
       badge(cluster.health), ' ', element('span', { class: 'quiet' }, members(cluster))),
     wrong.length > 0 ? element('ul', { class: 'plain', 'aria-label': 'What is wrong' }, ...wrong) : null,
-    next.length > 0 ? element('ul', { class: 'plain', 'aria-label': 'What to do' }, ...next) : null);
+    next.length > 0 ? element('ul', { class: 'plain', 'aria-label': 'What to do' }, ...next) : null,
+    known.length > 0 ? element('ul', { class: 'plain', 'aria-label': 'Notices' }, ...known) : null);
 }

@@ -6,13 +6,17 @@ const BETWEEN = 300; // two answers, when a lot happens
 const RARELY = 15_000; // when nobody looks, since a held call takes one of the few connections that browsers allow; or when refused
 
 /**
- * @typedef {{member: string | null, health: string, text: string, since_ms: number | null}} Problem
+ * @typedef {{member: string | null, health: string, text: string, detail: string | null, next: string | null,
+ *            since_ms: number | null}} Problem
+ * @typedef {{member: string | null, text: string, next: string | null}} Notice
+ * @typedef {{recv_queue: number, send_queue: number, lag_seconds: number, paused_percent: number}} Replication
  * @typedef {{for: string, risk: string | null, next: string | null, since_ms: number | null}} Wait
  * @typedef {{certname: string, resource: string, role: number | null, plan: string | null, state: string | null, health: string,
- *            position: string | null, heard_ms: number | null, watched: boolean, agent: string | null, run: string | null}} Member
+ *            position: string | null, heard_ms: number | null, watched: boolean, agent: string | null, run: string | null,
+ *            old_position: boolean, replication: Replication | null}} Member
  * @typedef {{decision: string, member: string | null, by: string | null}} Decision
  * @typedef {{cluster: string, plan: string, revision: number, health: string, state: string | null, size: number | null,
- *            problems: Problem[], waits: Wait[], members: Member[], decisions: Decision[]}} Cluster
+ *            problems: Problem[], notices: Notice[], waits: Wait[], members: Member[], decisions: Decision[]}} Cluster
  * @typedef {{revision: number, now_ms: number, clusters: Cluster[]}} Overview
  * @typedef {{id: number, at_ms: number, member: string | null, text: string}} Event
  */

@@ -51,7 +51,19 @@ export function past(since, form) {
 export function problems(cluster) {
   const worst = [...cluster.problems].sort((a, b) => rank(a.health) - rank(b.health));
   return worst.map((one) => element('li', { 'data-key': JSON.stringify([one.member, one.text]), class: 'signed' },
-    sign(one.health), element('span', {}, ...about(one.member), foreign(one.text), ' ', past(one.since_ms, 'for'))));
+    sign(one.health), element('span', {}, ...about(one.member), foreign(one.text), ...(one.detail ? ['; ', foreign(one.detail)] : []), ' ',
+      past(one.since_ms, 'for'), nextStep(one.next))));
+}
+
+/** @param {Cluster} cluster */
+export function notices(cluster) {
+  return cluster.notices.map((one) => element('li', { 'data-key': JSON.stringify([one.member, one.text]) },
+    ...about(one.member), foreign(one.text), nextStep(one.next)));
+}
+
+/** @param {string | null} next */
+function nextStep(next) {
+  return next ? element('span', { class: 'next' }, 'Next: ', ...withCommands(String(next))) : null;
 }
 
 /**

@@ -1,4 +1,6 @@
 // What people are shown between agent runs, and whose agent should run: from what the watchers see.
+#include <array>
+
 #include <boost/json/parse.hpp>
 
 #include "operator_words.h"
@@ -6,6 +8,8 @@
 namespace plan::engine::test {
 namespace {
 
+using testing::AllOf;
+using testing::Contains;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
@@ -65,6 +69,22 @@ class Watched : public Room {
     return texts;
   }
 
+  // Of `problems` or `notices`: "MEMBER TEXT; DETAIL => NEXT"
+  [[nodiscard]] std::vector<std::string> advice(const char* list) {
+    std::vector<std::string> texts;
+    const auto shown = overview();
+    for (const auto& one : shown.at(list).as_array()) {
+      const auto* detail = one.as_object().if_contains("detail");
+      texts.push_back((one.at("member").is_null() ? "" : name_in(one) + " ") + one.at("text").as_string().c_str() +
+                      (detail != nullptr && detail->is_string() ? "; " + std::string(detail->get_string()) : "") + " => " +
+                      one.at("next").as_string().c_str());
+    }
+    return texts;
+  }
+  void serves_with(const std::string& name, const std::string& fields, const std::string& state = "Synced") {
+    sees(name, R"({"server": "running", "sql": "ok", "cluster_status": "Primary", "cluster_size": 3, "local_state": ")" + state + "\", " + fields + "}");
+  }
+
   std::map<std::string, std::string> heard;
 };
 
@@ -121,6 +141,92 @@ TEST_F(Overview, AnExcludedMemberThatServesIsShownAsItIs) {
   EXPECT_THAT(called(), IsEmpty());
   is_silent("db3");
   EXPECT_EQ(of("db3", "state"), "no member");
+}
+
+TEST_F(Overview, IsDegradedWhileAnExcludedMemberIsNotReplaced) {
+  exclude("db3");
+  is_silent("db3");
+  EXPECT_EQ(health(), "degraded");
+  EXPECT_THAT(advice("problems"), ElementsAre(AllOf(HasSubstr("2 of 3 members are left: db3 excluded"), HasSubstr("lower 'cluster_size'"))));
+  add("db4");
+  sees("db4", kSynced);
+  EXPECT_EQ(health(), "healthy");
+}
+
+TEST_F(Overview, AMemberThatWouldFailAWriteIsDegradedAndNotCalled) {
+  const std::vector<std::array<std::string, 3>> cases{
+      {R"("full_disk": "/srv/binlog")", "db3 has a full disk at /srv/binlog", "free space"},
+      {R"("rejects_queries": true, "settings": {"wsrep_reject_queries": "ALL"})", "db3 rejects queries", "wsrep_reject_queries = NONE"},
+      {R"("connections_full": true)", "db3 refuses new clients", "raise max_connections"},
+      {R"("settings": {"wsrep_on": "OFF"})", "db3 runs with wsrep_on = OFF", "wsrep_on = ON"},
+      {R"("gauges": {"lag_seconds": 20, "recv_queue": 29})", "29 write sets and 20 s behind", "SHOW PROCESSLIST"}};
+  for (const auto& [fields, problem, next] : cases) {
+    serves_with("db3", fields);
+    EXPECT_EQ(health(), "degraded") << fields;
+    EXPECT_EQ(of("db3", "health"), "degraded") << fields;
+    EXPECT_THAT(advice("problems"), ElementsAre(AllOf(HasSubstr(problem), HasSubstr(next))));
+    EXPECT_THAT(called(), IsEmpty());
+  }
+}
+
+TEST_F(Overview, FlowControlIsAProblemOnlyWhenItStopsWrites) {
+  serves_with("db3", R"("gauges": {"paused_percent": 80, "pauses_others": true, "recv_queue": 29, "lag_seconds": 1})");
+  EXPECT_EQ(health(), "healthy");
+  serves_with("db1", R"("gauges": {"paused_percent": 100})");
+  EXPECT_EQ(health(), "degraded");
+  EXPECT_THAT(problems(), ElementsAre("flow control pauses the writes of all members until db3 catches up"));
+}
+
+TEST_F(Overview, ADesyncIsAProblemOnlyWhenItLasts) {
+  const auto desynced = [&](const std::string& fields) { serves_with("db3", fields, "Donor/Desynced"); };
+  desynced(R"("gauges": {"desynced_seconds": 299, "lag_seconds": 59, "recv_queue": 900})");
+  EXPECT_EQ(health(), "healthy");
+  desynced(R"("gauges": {"desynced_seconds": 61, "lag_seconds": 60, "recv_queue": 900})");
+  EXPECT_THAT(advice("problems"), ElementsAre(HasSubstr("db3 is desynced by a read or backup lock; 900 write sets and 60 s behind")));
+  desynced(R"("gauges": {"desynced_seconds": 300}, "settings": {"wsrep_desync": "ON"})");
+  EXPECT_THAT(advice("problems"), ElementsAre(AllOf(HasSubstr("for 300 s, not behind"), HasSubstr("wsrep_desync = OFF"))));
+  desynced(R"("gauges": {"desynced_seconds": 7200})");
+  sees("db2", R"({"server": "starting", "sql": "none"})");
+  EXPECT_EQ(of("db3", "health"), "healthy");   // the donor of a long transfer
+}
+
+TEST_F(Overview, ReadOnlyIsAProblemOnlyOnAllMembers) {
+  for (const char* name : {"db1", "db2"}) serves_with(name, R"("read_only": true)");
+  EXPECT_EQ(health(), "healthy");
+  serves_with("db3", R"("read_only": true)");
+  EXPECT_THAT(problems(), ElementsAre("all members that serve are read-only"));
+}
+
+TEST_F(Overview, SettingsThatWeakenDurabilityAreNotices) {
+  serves_with("db1", R"("settings": {"innodb_flush_log_at_trx_commit": "1", "log_bin": "OFF", "sync_binlog": "0", "innodb_doublewrite": "ON"})");
+  serves_with("db2", R"("settings": {"innodb_flush_log_at_trx_commit": "3", "log_bin": "ON", "sync_binlog": "1", "innodb_flush_method": "fsync"})");
+  EXPECT_THAT(advice("notices"), IsEmpty());
+  serves_with("db3", R"("settings": {"innodb_flush_log_at_trx_commit": "2", "log_bin": "ON", "sync_binlog": "100",
+                                     "innodb_doublewrite": "OFF", "innodb_flush_method": "nosync", "sync_frm": "OFF"})");
+  EXPECT_THAT(advice("notices"), ElementsAre(HasSubstr("db3 runs with innodb_flush_log_at_trx_commit = 2"), HasSubstr("sync_binlog = 100"),
+                                             HasSubstr("innodb_doublewrite = OFF"), HasSubstr("nosync"), HasSubstr("sync_frm = OFF")));
+  EXPECT_EQ(health(), "healthy");
+}
+
+TEST_F(Overview, AnOutageNamesTheMemberThatAllWaitFor) {
+  sees("db1", kFailed);
+  sees("db2", kFailed);
+  is_silent("db3");
+  EXPECT_THAT(advice("problems"), Contains(AllOf(HasSubstr("all members wait for db3"), HasSubstr("'puppet galera exclude "), HasSubstr(" db3' shows"))));
+  EXPECT_THAT(advice("problems"), Contains(HasSubstr("db3 is silent; its position " + std::string(kOne) + ":100 is old")));
+  const auto shown = overview();
+  for (const auto& member : shown.at("members").as_array()) EXPECT_EQ(member.at("old_position"), true);
+}
+
+TEST_F(Overview, EveryHealthButHealthyHasANextStep) {
+  for (const char* seen : {kFailed, kByHand, kHeld, kAlone, R"({"server": "starting"})", "{}", "null"}) {
+    for (const char* name : {"db1", "db2", "db3"}) sees(name, kSynced);
+    for (const char* name : {"db1", "db2", "db3"}) {
+      if (std::string_view(seen) == "null") is_silent(name);
+      else sees(name, seen);
+      EXPECT_THAT(advice("problems"), AllOf(testing::Not(IsEmpty()), testing::Each(testing::ContainsRegex(" => .+")))) << seen;
+    }
+  }
 }
 
 TEST_F(Overview, WithoutAWatcherTheLastReportCounts) {
@@ -220,6 +326,10 @@ TEST_F(Overview, WhoHasReportedInAnOutageIsCalledAgainWhenItMayStartTheCluster) 
 TEST_F(Overview, WhateverAWatcherSaysItHoldsNothingUp) {
   sees("db1", R"({"server": 7, "sql": [], "cluster_status": 3, "cluster_size": "many", "seqno": "x"})");
   EXPECT_EQ(health(), "degraded");
+  serves_with("db1", R"("gauges": {"lag_seconds": "x"}, "settings": {"sync_frm": 7, "wsrep_reject_queries": []}, "full_disk": 1)");
+  EXPECT_EQ(health(), "healthy");
+  serves_with("db1", R"("gauges": 7, "settings": [])");
+  EXPECT_EQ(health(), "healthy");
   sees("db1", "{}");
   EXPECT_EQ(health(), "degraded");
   heard["db1"] = "7";

@@ -172,6 +172,38 @@ TEST_F(WatchTest, RefusesWhatIsNoSight) {
   EXPECT_EQ(sees(R"({"server": "well"})", 1, R"(, "new_field": {}, "known": "")"), "");
 }
 
+TEST_F(WatchTest, RefusesDetailsAndGaugesBeyondTheirLimits) {
+  for (const std::string& more : std::vector<std::string>{
+           R"("details": 7)", R"("details": {"a": ")" + std::string(70'000, 'x') + "\"}", R"("details": {"a": [[[[[[[[[1]]]]]]]]]})",
+           R"("details": {"a": [{"__ptype": "Default"}]})", R"("gauges": {"a": []})"}) {
+    EXPECT_EQ(sees(R"({"server": "well"})", 1, ", " + more), "malformed") << more.substr(0, 50);
+  }
+}
+
+TEST_F(WatchTest, ThePlanJudgesGaugesButTheirChangeAloneIsNoNews) {
+  open(R"PLAN(
+  function overview(Hash $heard) {
+    $about = $heard.values[0]
+    $lag   = $about.dig('seen', 'gauges', 'lag').lest || { 0 }
+    {
+      size => 1, members => [], decisions => [], health => if $lag > 9 { 'degraded' } else { 'healthy' },
+      problems => if $lag > 9 { [{ member => undef, health => 'degraded', text => 'lags', detail => "${lag} s" }] } else { [] },
+      notices  => [{ member => $heard.keys[0], text => "${about.dig('seen', 'list', 0)}, steady: ${about['steady']}" }],
+    }
+  }
+)PLAN");
+  const auto changed_by = [&](int lag, int second) {
+    EXPECT_EQ(sees("{}", second, R"(, "details": {"list": ["a"]}, "gauges": {"lag": )" + std::to_string(lag) + "}"), "");
+    return reviewed_.changed;
+  };
+  EXPECT_TRUE(changed_by(0, 1));
+  EXPECT_FALSE(changed_by(5, 2));
+  EXPECT_TRUE(changed_by(10, 3));
+  EXPECT_FALSE(changed_by(11, 4));
+  EXPECT_EQ(overview(11).at("problems").at(0).at("detail"), "11 s");
+  EXPECT_EQ(overview(11).at("notices"), boost::json::parse(R"([{"member": "db1", "text": "a, steady: true", "next": null}])"));
+}
+
 TEST_F(WatchTest, AFunctionThatFailsIsToldAndStopsNothing) {
   open("  function overview(Hash $heard) { fail('no idea') }\n");
   EXPECT_EQ(sees(R"({"server": "well"})", 1), "");
@@ -181,7 +213,8 @@ TEST_F(WatchTest, AFunctionThatFailsIsToldAndStopsNothing) {
 }
 
 TEST_F(WatchTest, AnAnswerThatIsWrongIsTold) {
-  for (const std::string& wrong : std::vector<std::string>{"health => 'helthy', members => []", "health => 'healthy', members => [7]"}) {
+  for (const std::string& wrong : std::vector<std::string>{"health => 'helthy', members => []", "health => 'healthy', members => [7]",
+                                                            "health => 'healthy', members => [], notices => [7]"}) {
     open("  function overview(Hash $heard) { { size => 1, problems => [], decisions => [], " + wrong + " } }\n");
     EXPECT_EQ(health(1), "unknown") << wrong;
     EXPECT_THAT(std::string(overview(1).at("problems").at(0).at("text").as_string()), HasSubstr("'overview' lacks something"));
@@ -202,6 +235,7 @@ TEST_F(WatchTest, AFunctionOfThatNameThatIsSomethingElseCountsAsNone) {
 TEST_F(WatchTest, APlanWithoutTheFunctionIsJudgedByWhoSpeaks) {
   open("");
   EXPECT_EQ(health(1), "unknown");
+  EXPECT_TRUE(overview(1).at("problems").at(0).at("next").is_string());
   EXPECT_EQ(db1_.exchange(*service_, at(2)), "");
   EXPECT_EQ(health(3), "healthy");
   EXPECT_EQ(sees(R"({"server": "ill"})", 4), "");

@@ -55,6 +55,23 @@ RSpec.describe PuppetX::Galera::ClusterStatus do
       .to eq(["  waits for db3?[2J\n", "  db2 is silent (for 2 min)\n", "  no member is Primary\n"])
   end
 
+  it 'prints next steps, notices and replication figures' do
+    overview['problems'] = [{ 'member' => 'db2', 'text' => 'lags', 'detail' => '75 s behind', 'next' => "wait\e" }]
+    overview['notices'] = [{ 'member' => 'db1', 'text' => 'runs with sync_binlog = 0', 'next' => 'set it to 1' }]
+    overview['members'][1]['replication'] = { 'lag_seconds' => 75, 'recv_queue' => 9, 'send_queue' => 1,
+                                              'paused_percent' => 40 }
+    lines = described_class.table(status_of(overview)).lines(chomp: true)
+    expect(lines[1..4]).to eq(['  db2 lags; 75 s behind', '    next: wait?',
+                               '  notice: db1 runs with sync_binlog = 0', '    next: set it to 1'])
+    expect(lines[5..].map { |line| line.split.last(4) })
+      .to eq([%w[LAG RECV-Q SEND-Q PAUSED], %w[- - - -], %w[75s 9 1 40%]])
+  end
+
+  it 'marks a position that is old' do
+    members = [overview['members'].first.merge('cluster' => 'c1', 'old_position' => true)]
+    expect(described_class.members_table(members)).to include('u:7 (old)')
+  end
+
   it 'is as well as the worst of all clusters' do
     expect(status_of(overview, overview.merge('health' => 'down'))).to include('health' => 'down')
   end

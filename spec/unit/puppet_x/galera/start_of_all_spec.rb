@@ -43,6 +43,15 @@ RSpec.describe PuppetX::Galera::StartOfAll do
                                          "db1: stopped; it has no watcher, run 'puppet agent -t' there\n"])
   end
 
+  it 'does not wait for a member that was excluded' do
+    news = [member('starting', role: 0), member('Primary/Synced', 'healthy', role: 0)].map do |one|
+      [1, overview('degraded', one).merge('size' => 2)]
+    end
+    allow(api).to receive(:news).and_return(*news, [2, overview('healthy')])
+    expect(start).to include('health' => 'degraded')
+    expect(api).to have_received(:news).twice
+  end
+
   it 'gives up after a while, and says how the cluster is then' do
     allow(api).to receive(:news).and_return([1, overview('blocked')])
     expect(start(patience: -1)).to include('health' => 'blocked')
