@@ -350,6 +350,21 @@ TEST_F(Overview, ToAskChangesNothing) {
   EXPECT_EQ(cluster.engine().snapshot(), before);
 }
 
+class RoomForTwo : public ClusterRoom {
+ protected:
+  RoomForTwo() : ClusterRoom("{}", shipped_bundle("galera::cluster"), R"({"cluster_size": 2})") {}
+};
+using TwoMembers = Watched<RoomForTwo>;
+
+TEST_F(TwoMembers, AreHealthyWithANotice) {
+  for (const char* name : {"db1", "db2"}) {
+    add(name);
+    sees(name, kSynced);
+  }
+  EXPECT_EQ(health(), "healthy");
+  EXPECT_THAT(advice("notices"), ElementsAre(HasSubstr("too small to survive the failure of a member")));
+}
+
 class BeforeBirth : public Watched<ClusterRoom> {
  protected:
   void join_all() {

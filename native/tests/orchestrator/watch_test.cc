@@ -194,6 +194,7 @@ TEST_F(WatchTest, ThePlanJudgesGaugesButTheirChangeAloneIsNoNews) {
 )PLAN");
   const auto changed_by = [&](int lag, int second) {
     EXPECT_EQ(sees("{}", second, R"(, "details": {"list": ["a"]}, "gauges": {"lag": )" + std::to_string(lag) + "}"), "");
+    EXPECT_TRUE(service_->commit().ok());
     return reviewed_.changed;
   };
   EXPECT_TRUE(changed_by(0, 1));
