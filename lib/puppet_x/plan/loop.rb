@@ -1,6 +1,8 @@
 # frozen_string_literal: true
 
+require 'set'
 require_relative 'batch'
+require_relative 'changed_files'
 require_relative 'outcome'
 require_relative 'run_id'
 require_relative 'traversal'
@@ -34,6 +36,7 @@ module PuppetX
         @left = @host[:wait].to_f
         @phase = :catalog
         @earlier = {}
+        @synced_files = Set.new
         @told = nil
         @told_at = 0
       end
@@ -61,6 +64,7 @@ module PuppetX
         return finish(:skipped) if @phase == :catalog && host_out?
         return finish(:failed) unless @run.open?
 
+        ChangedFiles.sync(@resource.catalog, traversal, @synced_files)
         collect if @batch
         proceed
       rescue StandardError => e

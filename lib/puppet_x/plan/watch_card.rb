@@ -32,8 +32,12 @@ module PuppetX
         return if File.exist?(@path) && File.binread(@path) == text.b
 
         temporary = "#{@path}.new"
-        File.open(temporary, File::WRONLY | File::CREAT | File::TRUNC, 0o600) { |file| file.write(text) }
+        File.open(temporary, File::WRONLY | File::CREAT | File::TRUNC, 0o600) do |file|
+          file.write(text)
+          file.fsync
+        end
         File.rename(temporary, @path)
+        File.open(File.dirname(@path), &:fsync)
       end
 
       def remove
