@@ -25,7 +25,8 @@ RSpec.describe Lab::Cluster do
 
   # A machine that is only its directory.
   def without_kernel(machine)
-    allow(machine).to receive_messages(mount_disk: nil, boot: nil, wait_until_booted: nil)
+    drive = instance_double(Lab::Disk, create: nil, root: File.join(machine.dir, 'root'))
+    allow(machine).to receive_messages(drive: drive, boot: nil, wait_until_booted: nil)
     allow(machine).to receive(:running?) { machine.exist? }
     allow(machine).to receive(:destroy) { FileUtils.rm_rf(machine.dir) }
     machine

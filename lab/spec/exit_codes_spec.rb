@@ -8,7 +8,7 @@ RSpec.describe Lab::CommandLine, 'exit codes' do
   successes = [
     %w[up], %w[up --members 5 --no-module --platform debian13], %w[run all], %w[run db1 -- --noop], %w[status],
     %w[status --json], %w[verify], %w[cut db1], %w[boot all], %w[unplug db1], %w[plug db1], %w[module some.tar.gz],
-    %w[fresh], %w[roots], %w[roots debian12], %w[down], %w[down --roots]
+    %w[off all], %w[fresh], %w[roots], %w[roots debian12], %w[down], %w[down --roots]
   ]
   # Each with the method of the cluster that fails.
   failures = {
@@ -22,6 +22,7 @@ RSpec.describe Lab::CommandLine, 'exit codes' do
     allow(Lab::Cluster).to receive(:new).and_return(cluster)
     allow(Lab::Release).to receive_messages(find: nil, new: nil)
     allow(Lab::Roots).to receive_messages(provide: { 'debian12' => '/roots/debian12' }, remove_all: 1)
+    allow(Lab::Machine).to receive(:cut).and_return(1)
     allow(Lab::Network).to receive_messages(unplug: 1, plug: 1)
     allow(Lab::ClusterTable).to receive(:new).and_return(table)
   end
@@ -35,7 +36,7 @@ RSpec.describe Lab::CommandLine, 'exit codes' do
     instance_double(Lab::Cluster, up: 1, choose_platforms: 1, fresh: 1, down: 1, member: machine, select: [machine],
                                   run: [run], status: {}, server: instance_double(Lab::Server, install_module: 1))
   end
-  let(:machine) { instance_double(Lab::Machine, name: 'db1', cut: 1, boot: 1, wait_until_usable: 1) }
+  let(:machine) { instance_double(Lab::Machine, name: 'db1', shut_down: 1, boot: 1, wait_until_usable: 1) }
   let(:table) { instance_double(Lab::ClusterTable, lines: [], complaints: complaints, status: {}) }
 
   def code_of(*argv)

@@ -25,8 +25,10 @@ module Lab
                    'Exits 0 whatever it finds.'],
       'verify' => ['', 'status and the rows of the snapshot; exits 0 only if the cluster is whole and right', nil],
       'exec' => ['MACHINE -- COMMAND...', 'run a command on a machine', "Exits with the command's own exit code."],
-      'cut' => ['MACHINE|all', 'power cut: everything on it is gone at once', nil],
-      'boot' => ['MACHINE|all', 'boot after a power cut', nil],
+      'cut' => ['MACHINE|all', 'power cut: its processes are gone, and so is what they had not synced',
+                'All machines that are named lose power at one moment.'],
+      'off' => ['MACHINE|all', 'switch off in order: the database server stops, and the disk keeps everything', nil],
+      'boot' => ['MACHINE|all', 'boot a machine that is off', nil],
       'unplug' => ['MACHINE', 'pull its network cable', nil],
       'plug' => ['MACHINE', 'put its network cable back', nil],
       'module' => ['ARCHIVE', 'install another module release on the server, through r10k', nil],
@@ -137,7 +139,11 @@ module Lab
     end
 
     def command_cut(argv)
-      Shell.in_parallel(some_machines(argv), &:cut)
+      Machine.cut(some_machines(argv))
+    end
+
+    def command_off(argv)
+      some_machines(argv).each(&:shut_down)
     end
 
     def command_boot(argv)

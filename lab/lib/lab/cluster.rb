@@ -22,6 +22,9 @@ module Lab
     # A journal that survives a power cut: scenarios count in it.
     JOURNAL_CONF = "[Journal]\nStorage=persistent\n"
 
+    # The root trees tell dpkg not to sync each file. As on a real machine, a package must survive a power cut.
+    APT_CONF = %(DPkg::Post-Invoke { "sync --file-system /"; };\n)
+
     attr_reader :server
 
     def initialize
@@ -161,6 +164,7 @@ module Lab
       machine.create(platform, root,
                      "#{platform.confdir}/puppet.conf" => format(MEMBER_CONF, certname: machine.certname),
                      "#{File.dirname(platform.confdir)}/facter/facter.conf" => FACTER_CONF,
+                     '/etc/apt/apt.conf.d/lab-sync' => APT_CONF,
                      '/etc/systemd/journald.conf.d/lab.conf' => JOURNAL_CONF)
       slow_things(machine).each { |kept, path| copy(kept, path) if File.directory?(kept) }
     end
@@ -170,6 +174,7 @@ module Lab
       wanted = File.join(machine.disk, 'etc/systemd/system/multi-user.target.wants')
       FileUtils.mkdir_p(wanted)
       FileUtils.ln_sf("/usr/lib/systemd/system/#{Settings::MARIADB_UNIT}", wanted)
+      machine.sync
     end
 
     # From its first words with the CA on, a member is known there by this key.

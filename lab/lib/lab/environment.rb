@@ -43,6 +43,7 @@ module Lab
     def copy(name)
       remove(name)
       FileUtils.cp_r(File.join(@machine.disk, Settings::ENVIRONMENT_DIR), File.join(@machine.disk, beside(name)))
+      @machine.sync
     end
 
     def remove(name)

@@ -3,12 +3,13 @@
 require 'fileutils'
 
 module Lab
-  # One booted Debian: an overlay over a root tree, a network namespace, and systemd as PID 1 under systemd-nspawn.
+  # One booted Debian: a disk, a network namespace, and systemd as PID 1 under systemd-nspawn.
   # A Machine is only a name; all its state is on disk and in the kernel, so any command of the lab can act on it.
   class Machine
     ENVIRONMENT = %w[env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/root
                      LANG=C.UTF-8 TERM=dumb].freeze
     BOOT_SECONDS = 90
+    STOP_SECONDS = 120
 
     attr_reader :name
 
@@ -18,6 +19,21 @@ module Lab
 
     def self.all_existing
       Dir.glob(Settings.path('machines', '*')).map { |dir| File.basename(dir) }.sort.map { |name| new(name) }
+    end
+
+    # A power cut of all these at one moment: their processes are gone, and so is what they had not synced. The
+    # processes end first, so that none sees its disk fail.
+    def self.cut(machines)
+      kill(machines)
+      machines.each { |machine| machine.drive.lose_power }
+      Shell.in_parallel(machines) { |machine| machine.drive.mount }
+    end
+
+    # Ends all their processes at one moment. The disks lose nothing.
+    def self.kill(machines)
+      leaders = machines.map { |machine| machine.leader or raise Error, "#{machine.name} is not running" }
+      Process.kill(:KILL, *leaders)
+      machines.each(&:wait_until_gone)
     end
 
     def certname
@@ -42,10 +58,9 @@ module Lab
     def create(platform, root, files = {})
       raise Error, "#{name} exists already" if exist?
 
-      %w[upper work root].each { |part| FileUtils.mkdir_p(File.join(dir, part)) }
+      FileUtils.mkdir_p(dir)
       File.write(File.join(dir, 'platform'), platform.name)
-      File.write(File.join(dir, 'lowerdir'), root)
-      mount_disk
+      drive.create(root)
       write('/etc/hostname', "#{name}\n")
       write('/etc/hosts', Settings.hosts_file)
       files.each { |path, content| write(path, content) }
@@ -56,7 +71,8 @@ module Lab
       raise Error, "there is no machine #{name}; make it with: lab up" unless exist?
 
       Network.up(name)
-      mount_disk
+      sync # what the lab changed while the machine was off
+      FileUtils.mkdir_p(journal_dir)
       pid = Process.fork { become_container }
       Process.detach(pid)
       File.write(pid_file, "#{pid} #{start_time(pid)}\n")
@@ -69,6 +85,8 @@ module Lab
       end
       state = try('systemctl', 'is-system-running', '--wait').out.strip
       raise Error, "#{name} booted into '#{state}' (see #{console_log})" unless %w[running degraded].include?(state)
+
+      sync # its machine id
     end
 
     # Until services are being started, of which one may wait for other machines, and then for long.
@@ -78,17 +96,24 @@ module Lab
       end
     end
 
-    # A power cut: every process of the machine is gone at once, nothing is shut down. What the kernel of the host has
-    # in its page cache survives, so writes that were not synced are not lost here.
     def cut
-      init = leader or raise Error, "#{name} is not running"
-      Process.kill(:KILL, init)
+      self.class.cut([self])
+    end
+
+    # An orderly end: the database server is stopped, and the disk keeps everything.
+    def shut_down(unit = Settings::MARIADB_UNIT)
+      try('timeout', STOP_SECONDS, 'systemctl', 'stop', unit)
+      self.class.kill([self])
+      sync
+    end
+
+    def wait_until_gone
       Shell.wait_until("#{name} to be gone", seconds: 15, every: 0.02) { container_pid.nil? }
     end
 
     def destroy
-      cut if running?
-      Shell.run('umount', disk) if mounted?
+      self.class.kill([self]) if running?
+      drive.discard
       Network.down(name)
       Cgroup.new(name).remove
       FileUtils.rm_rf(dir)
@@ -121,16 +146,32 @@ module Lab
       Shell.run(*inside(*command), input: input)
     end
 
-    # Writes through the overlay's mount point, whether the machine is running or not.
+    # Whether the machine is running or not. The file survives a power cut; other files' contents are not synced.
     def write(path, content, mode: 0o644)
       target = File.join(disk, path)
       FileUtils.mkdir_p(File.dirname(target))
       File.binwrite(target, content)
       File.chmod(mode, target)
+      File.open(target, &:fsync)
     end
 
+    # Everything that was written so far survives a power cut.
+    def sync
+      drive.sync
+    end
+
+    def drive
+      Disk.new(dir)
+    end
+
+    # Where its files are on the host.
     def disk
-      File.join(dir, 'root')
+      drive.root
+    end
+
+    # The journal is not on the disk: scenarios and people read in it what happened right before a power cut.
+    def journal_dir
+      File.join(dir, 'journal')
     end
 
     def dir
@@ -163,18 +204,6 @@ module Lab
       nil
     end
 
-    def mounted?
-      File.foreach('/proc/self/mounts').any? { |line| line.split[1] == disk }
-    end
-
-    def mount_disk
-      return if mounted?
-
-      lower = File.read(File.join(dir, 'lowerdir'))
-      Shell.run('mount', '-t', 'overlay', "#{Settings.prefix}-#{name}", '-o',
-                "lowerdir=#{lower},upperdir=#{File.join(dir, 'upper')},workdir=#{File.join(dir, 'work')}", disk)
-    end
-
     # In the forked child: never returns. A session and a control group of its own, so that the machine outlives the
     # command that booted it.
     def become_container
@@ -186,7 +215,8 @@ module Lab
       exec({ 'PATH' => ENV.fetch('PATH'), 'SYSTEMD_NSPAWN_UNIFIED_HIERARCHY' => '1' },
            'systemd-nspawn', '--quiet', "--directory=#{disk}", '--register=no', '--keep-unit', '--resolv-conf=off',
            '--timezone=off', '--link-journal=no', "--network-namespace-path=#{Network.namespace_path(name)}",
-           "--machine=#{name}", '--boot', unsetenv_others: true, close_others: true)
+           "--bind=#{journal_dir}:/var/log/journal", "--machine=#{name}", '--boot',
+           unsetenv_others: true, close_others: true)
     rescue SystemCallError => e
       warn "cannot start #{name}: #{e.message}"
       exit!(1)

@@ -52,7 +52,7 @@ module Lab
 
     def cut(*machines)
       note "power cut on #{names(machines)}"
-      Shell.in_parallel(machines, &:cut)
+      Machine.cut(machines)
     end
 
     def boot(*machines)
@@ -69,7 +69,7 @@ module Lab
         ledger.wait_for_rows(ROWS)
         note "#{machine.name} is shut down"
         stop_database(machine)
-        machine.cut
+        machine.shut_down
       end
     end
 

@@ -65,6 +65,14 @@ module Lab
       machine.run('systemctl', 'enable', '--now', '--quiet', 'lab-forge')
       install_module(release) if release
       Shell.step('server: Puppet Server started') { start_puppet_server } unless running?
+      machine.sync
+    end
+
+    # After a power cut.
+    def boot
+      machine.boot
+      machine.wait_until_booted
+      start_puppet_server
     end
 
     def running?
@@ -89,6 +97,7 @@ module Lab
                     '--puppetfile', environment.path('Puppetfile'), '--moduledir', environment.path('modules'))
       end
       machine.write(INSTALLED, known_as)
+      machine.sync
       forget_compiled_code
     end
 

@@ -46,13 +46,12 @@ module Lab
       result
     end
 
-    # Power cuts, one after the other. Then all machines are up, and their mariadbd has been started by systemd.
+    # Shuts them down one after the other. Then all machines are up, and their mariadbd has been started by systemd.
     def cut_power(machines, ledger)
       ledger.keep do
         machines.each do |machine|
           ledger.wait_for_rows(ROWS)
-          machine.run('systemctl', 'stop', Settings::MARIADB_UNIT)
-          machine.cut
+          machine.shut_down
         end
       end
       Shell.in_parallel(machines) do |machine|

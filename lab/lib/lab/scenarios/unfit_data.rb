@@ -84,7 +84,7 @@ Lab::Scenario.define 'outage-disk-set-back',
   with_ledger do |ledger|
     note 'an image of db3 is made'
     stop_database(member(3))
-    cut(member(3))
+    member(3).shut_down
     old = image_of(member(3), 'old')
     boot(member(3))
     expect_ok run_together
