@@ -13,8 +13,10 @@ module Lab
     ROOT_PASSWORD = 'Passw#ord'
     DENIED = 1045
 
-    def initialize(machine)
+    # `seconds`: how long an answer may take.
+    def initialize(machine, seconds: SECONDS)
       @machine = machine
+      @seconds = seconds
     end
 
     # The rows of the last statement, each as strings (nil: NULL). Raises when there is no answer; the next call then
@@ -50,7 +52,7 @@ module Lab
     end
 
     def login(path, **password)
-      Mysql2::Client.new(username: 'root', socket: path, connect_timeout: SECONDS, read_timeout: SECONDS,
+      Mysql2::Client.new(username: 'root', socket: path, connect_timeout: SECONDS, read_timeout: @seconds,
                          write_timeout: SECONDS, flags: Mysql2::Client::MULTI_STATEMENTS, **password)
     end
 
