@@ -62,8 +62,8 @@ Lab::Scenario.define 'transfer-without-stunnel', 'rsync is to encrypt and stunne
   note 'db3 is started by hand, and needs a transfer'
   stop_database(member(3))
   member(3).run('rm', '/var/lib/mysql/grastate.dat')
-  expect !member(3).try('systemctl', 'start', Settings::MARIADB_UNIT).ok?, 'db3 has joined'
-  member(3).run('systemctl', 'stop', Settings::MARIADB_UNIT)
+  expect !member(3).try('systemctl', 'start', Lab::Settings::MARIADB_UNIT).ok?, 'db3 has joined'
+  member(3).run('systemctl', 'stop', Lab::Settings::MARIADB_UNIT)
   expect run_agent(member(3)).output.match?(/was not started: .*stunnel/), 'the agent of db3 tried to start it'
 
   note 'without sst_tls it joins'
