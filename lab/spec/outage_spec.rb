@@ -6,14 +6,16 @@ require 'lab/outage_sweep'
 
 RSpec.describe Lab::Outage do
   let(:names) { %w[db1 db2 db3] }
+  let(:setup) { instance_double(Lab::OutageSetup, names: names, data_names: names, arbitrator: nil) }
 
   # One whose members go as told: groups of "way name".
   def outage(*groups)
-    described_class.new(1, names, Random.new(1)).tap do |one|
+    described_class.new(1, setup, Random.new(1)).tap do |one|
       departures = groups.map do |group|
         group.map { |text| text.split.reverse }.map { |name, way| described_class::Departure.new(name, way.to_sym) }
       end
       one.instance_variable_set(:@groups, departures)
+      one.instance_variable_set(:@circumstance, nil)
     end
   end
 
@@ -37,6 +39,10 @@ RSpec.describe Lab::Outage do
     expect(outage(['cut db1', 'cut db2'], ['stop db3']).primary_after?(1)).to be(false)
     expect(outage(['cut db1'], ['stop db2'], ['cut db3'])).to be_full
   end
+
+  it 'sets no limit to bootstraps where a server keeps running' do
+    expect(outage(['freeze db1'], ['stop db2']).restarts).to cover(0, 2)
+  end
 end
 
 RSpec.describe Lab::OutageSweep do
@@ -53,16 +59,26 @@ RSpec.describe Lab::OutageSweep do
     expect(plan(seed: 1, only: [7, 20]).map(&:to_s)).to eq(plan(seed: 1).values_at(6, 19).map(&:to_s))
   end
 
-  it 'has all members go in most, and one or two in the others' do
-    expect(plan(seed: 1).map { |outage| outage.departures.length }.tally).to eq(3 => 18, 1 => 6, 2 => 6)
+  it 'draws every fault, circumstance and setting' do
+    drawn = described_class.new(count: 200, seed: 1).plan
+    expect(drawn.flat_map(&:departures).map(&:way).uniq).to match_array(Lab::Outage::WAYS.uniq)
+    expect(drawn.map(&:orchestrator).uniq).to match_array(Lab::Outage::ORCHESTRATOR.uniq)
+    expect(drawn.map(&:circumstance).uniq).to match_array(Lab::Outage::CIRCUMSTANCES.uniq)
+    expect(drawn.flat_map { |outage| outage.setup.to_s.split(', ') }.uniq)
+      .to match_array(['binary logs', 'arbitrator db3'] + %w[debian11 debian12 debian13 rsync mariabackup])
   end
 
-  it 'has all ways to go, and all that may become of the orchestrator, among thirty' do
-    expect(plan(seed: 1).flat_map { |outage| outage.departures.map(&:way) }.uniq).to match_array(Lab::Outage::WAYS)
-    expect(plan(seed: 1).map(&:orchestrator).uniq).to match_array(Lab::Outage::ORCHESTRATOR.uniq)
+  it 'changes nothing but the platform when one is chosen' do
+    expect(plan(seed: 1, platforms: { 'all' => 'openvox' }).map(&:to_s))
+      .to eq(plan(seed: 1).map { |outage| outage.to_s.sub(/debian\d+/, 'openvox') })
   end
 
-  it 'has every member run its agent, whoever went' do
-    expect(plan(seed: 1).map { |outage| outage.returns.keys.sort }.uniq).to eq([%w[db1 db2 db3]])
+  it 'lets no fault undo a habit, and gives an arbitrator none' do
+    habits = described_class.new(count: 200, seed: 1).plan.select(&:habit?)
+    expect(habits.select { |one| [one.setup.arbitrator, *one.departures.map(&:name)].include?(one.subject) }).to eq([])
+  end
+
+  it 'draws outages for a cluster of one' do
+    expect(plan(seed: 1, members: 1).map { |outage| outage.departures.map(&:name) }.uniq).to eq([['db1']])
   end
 end

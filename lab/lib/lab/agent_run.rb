@@ -21,6 +21,8 @@ module Lab
     STALE_LOCK = /Execution of 'ps .* -o comm=' returned 1/.freeze
     LIMIT = %W[timeout --kill-after=10 #{LIMIT_SECONDS}].freeze
     ARGUMENTS = %w[agent -t --color=false].freeze
+    # Waits for a run that the member's watcher has started.
+    BESIDE_WATCHER = %w[--waitforlock 1 --maxwaitforlock 300].freeze
 
     # `lines` are pairs of the seconds since the start and the text that came then.
     Outcome = Struct.new(:name, :code, :seconds, :lines, keyword_init: true) do

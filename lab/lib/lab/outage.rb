@@ -1,54 +1,77 @@
 # frozen_string_literal: true
 
 module Lab
-  # One outage as it was drawn: who goes, how and when, who comes back when, and what becomes of the orchestrator
-  # meanwhile.
+  # One outage as it was drawn: what the cluster is busy with or what an administrator did before, who goes and how,
+  # who comes back when, and what becomes of the orchestrator meanwhile.
   class Outage
-    # A power cut; kill -9 of mariadbd, which systemd starts again; a clean stop of mariadbd; a shutdown of the machine.
-    WAYS = %i[cut kill stop shutdown].freeze
-    CRASHES = %i[cut kill].freeze
+    # A power cut; kill -9 of the server, which systemd starts again; a clean stop of it; a shutdown of the machine.
+    ENDINGS = %i[cut kill stop shutdown].freeze
+    # The server keeps running: without a link to other members, on a full disk, or stopped by SIGSTOP.
+    HINDRANCES = %i[partition full_disk freeze].freeze
+    WAYS = [*ENDINGS, :cut, *HINDRANCES].freeze
+    ORDERLY = %i[stop shutdown].freeze
+    # What is going on when the faults come.
+    MOMENTS = %i[transfer ddl rolling_restart].freeze
+    # What is done to one member before the others fail. After pc.bootstrap it either keeps running or is rebooted.
+    HABITS = %i[pc_bootstrap pc_bootstrap_and_reboot emptied_datadir forgotten_lock old_image].freeze
+    CIRCUMSTANCES = [nil, nil, nil, *MOMENTS, :ddl, *HABITS].freeze
     # How many go, in turns; nil: all of them.
     SCOPES = [nil, nil, 1, nil, 2].freeze
-    ORCHESTRATOR = %i[up up down restarted killed].freeze
+    ORCHESTRATOR = [*%i[up] * 5, :down, :down, :restarted, :killed, :cut].freeze
     # Seconds a run waits for others: one gives up before they come, another sees them come.
     WAITS = [10, 30, 120].freeze
     # Seconds within which the members are back after the last has gone, and the orchestrator is.
     BACK = 25.0
-    # Rows that are acknowledged between two who go one after the other.
+    # A hindrance lasts at least until Galera has noticed it.
+    HINDERED = 12.0
+    # Transactions that are acknowledged between two who go one after the other.
     ROWS = (1..15).freeze
 
     Departure = Struct.new(:name, :way)
 
-    attr_reader :number, :groups, :rows, :returns, :orchestrator, :orchestrator_at, :wait, :pauses
+    # `groups`: those of a group go at the same instant. `returns`: seconds after the last has gone, by name.
+    # `subject`: the member that the circumstance is about.
+    attr_reader :number, :setup, :circumstance, :subject, :groups, :rows, :returns, :orchestrator, :orchestrator_at,
+                :wait
 
-    # Those of a group go at the same instant. `returns`: seconds after the last has gone, by name, of those who stay,
-    # too: they run their agents as well. `pauses`: seconds between a member's runs, by name.
-    def initialize(number, names, random)
+    def initialize(number, setup, random)
       @number = number
-      @size = names.length
-      @groups = draw_groups(names.sample(SCOPES[(number - 1) % SCOPES.length] || @size, random: random), random)
+      @setup = setup
+      @size = setup.names.length
+      @circumstance = CIRCUMSTANCES.sample(random: random) if setup.data_names.length > 1
+      @subject = setup.data_names.sample(random: random)
+      @groups = draw_groups(draw_names(random), random)
       @rows = random.rand(ROWS)
-      @returns = draw_returns(names, random)
+      @returns = draw_returns(random)
       @orchestrator = ORCHESTRATOR.sample(random: random)
       @orchestrator_at = random.rand(0.0..BACK)
       @wait = WAITS.sample(random: random)
-      @pauses = names.to_h { |name| [name, random.rand(1.0..8.0)] }
     end
 
     def departures
       groups.flatten
     end
 
+    def habit?
+      HABITS.include?(circumstance)
+    end
+
+    # Whether it concerns all members.
     def full?
-      departures.length == @size
+      departures.length + (habit? ? 1 : 0) == @size
+    end
+
+    # Whether servers only end, so that it is known which of them stay Primary.
+    def predictable?
+      circumstance.nil? && setup.arbitrator.nil? && departures.all? { |departure| ENDINGS.include?(departure.way) }
     end
 
     # Is there surely a Primary component when the first `count` groups have gone? Who crashes counts against those who
     # are left; who leaves says so, but is not always heard when another leaves at that instant.
     def primary_after?(count)
       component = @size
-      groups.first(count).all? do |group|
-        unheard = group.one? ? group.count { |departure| CRASHES.include?(departure.way) } : group.length
+      predictable? && groups.first(count).all? do |group|
+        unheard = group.one? ? group.count { |departure| !ORDERLY.include?(departure.way) } : group.length
         component -= group.length
         unheard < component
       end
@@ -56,16 +79,25 @@ module Lab
 
     # How often the cluster may be bootstrapped by it: never where a part of it stayed Primary.
     def restarts
+      return (0..) unless predictable?
+
       primary_after?(groups.length) ? (0..0) : (0..1)
     end
 
     def to_s
       gone = groups.map { |group| group.map { |departure| "#{departure.way} #{departure.name}" }.join(' + ') }
       back = returns.sort_by(&:last).map { |name, at| format('%<name>s %<at>.0f', name: name, at: at) }
-      "#{gone.join(', then ')}; runs: #{back.join(', ')} (wait #{wait})#{about_orchestrator}"
+      "[#{setup}] #{[*about_circumstance, *gone].join(', then ')}; back: #{back.join(', ')} (wait #{wait})" \
+        "#{about_orchestrator}"
     end
 
     private
+
+    def about_circumstance
+      return "#{circumstance} #{subject}" if habit? || circumstance == :transfer
+
+      circumstance&.to_s
+    end
 
     def about_orchestrator
       return if orchestrator == :up
@@ -73,7 +105,19 @@ module Lab
       format('; orchestrator %<what>s, %<at>.0f', what: orchestrator, at: orchestrator_at)
     end
 
+    # The subject of a habit counts as one who goes. Two Primary components that keep running are an outage by
+    # themselves.
+    def draw_names(random)
+      count = SCOPES[(number - 1) % SCOPES.length] || @size
+      return [] if circumstance == :pc_bootstrap
+
+      habit? ? (setup.names - [subject]).sample(count - 1, random: random) : setup.names.sample(count, random: random)
+    end
+
+    # One time in four the power of the whole room fails.
     def draw_groups(names, random)
+      return [names.map { |name| Departure.new(name, :cut) }] if random.rand < 0.25 && names.length > 1
+
       names.each_with_object([]) do |name, groups|
         departure = Departure.new(name, WAYS.sample(random: random))
         if groups.empty? || random.rand < 0.5
@@ -84,10 +128,13 @@ module Lab
       end
     end
 
-    # Half of the time all at once, as after a power cut of the whole house.
-    def draw_returns(names, random)
+    # Half of the time all at once.
+    def draw_returns(random)
       together = random.rand < 0.5
-      names.to_h { |name| [name, together ? 0.0 : random.rand(0.0..BACK)] }
+      [*departures, *(habit? ? [Departure.new(subject)] : [])].to_h do |departure|
+        at = together ? 0.0 : random.rand(0.0..BACK)
+        [departure.name, HINDRANCES.include?(departure.way) ? [at, HINDERED].max : at]
+      end
     end
   end
 end

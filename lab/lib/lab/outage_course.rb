@@ -1,116 +1,128 @@
 # frozen_string_literal: true
 
+require_relative 'circumstance'
+require_relative 'faults'
+require_relative 'outage_operator'
+
 module Lab
-  # One outage on the lab's machines, from the first who goes until the cluster is whole or time is up.
+  # One outage on the lab's machines, until the cluster is whole and its status healthy, or there is no way out.
   class OutageCourse
-    # From when the last member is back, and the orchestrator is.
-    WHOLE_SECONDS = 300
+    # From when everything is back.
+    WHOLE_SECONDS = 420
+    # The watchers have this long before the operator first reads the status, and between two readings.
+    FIRST_READING = 30
+    NEXT_READING = 15
+    # The operator gives up when the status has had no advice for this long.
+    WITHOUT_ADVICE = 150
     SEEN_EVERY = 0.5
+    # Between two groups, where the cluster may not be taking writes.
+    BRIEF_WAIT = 3
     RESTARTS = 3
 
-    # Runs by member, in their order; seconds from the first run of the last member until all were Synced, nil when they
-    # never were: 0 where the cluster had healed by itself.
-    attr_reader :runs, :seconds
+    # `seconds`: from when everything was back until the cluster was whole; nil if it never was.
+    attr_reader :operator, :seconds
 
-    def initialize(outage, cluster, ledger)
+    def initialize(outage, cluster, workload)
       @outage = outage
-      @cluster = cluster
       @server = cluster.server
-      @ledger = ledger
-      @members = cluster.members
-      @runs = @members.to_h { |machine| [machine.name, []] }
-      @first_runs = {}
+      @workload = workload
+      @faults = Faults.new(outage.setup)
+      @circumstance = Circumstance.new(outage, cluster, workload, @faults)
+      @operator = OutageOperator.new(outage, cluster)
     end
 
     def call
-      @server.environment.write('cluster_size' => @members.length, 'member_parameters' => { 'wait' => @outage.wait })
-      @server.stop_orchestrator if @outage.orchestrator == :down
-      depart
-      @from = Shell.now
-      Shell.in_parallel([-> { disturb }, -> { watch }, *@members.map { |machine| -> { come_back(machine) } }], &:call)
-      @seconds = @whole_at && [@whole_at - @first_runs.values.max, 0].max
+      @outage.setup.declare(@server.environment, wait: @outage.wait)
+      @faults.with_spare_switches do
+        @circumstance.prepare
+        depart
+        come_back
+        recover
+      end
       self
     ensure
-      @server.start_orchestrator
+      @server.machine.running? ? @server.start_orchestrator : @server.boot
+    end
+
+    # The agent runs that were started by hand.
+    def runs
+      @circumstance.runs.map(&:value) + operator.runs
     end
 
     private
 
-    # ---- who goes
-
     def depart
+      @server.stop_orchestrator if @outage.orchestrator == :down
       @outage.groups.each_with_index do |group, at|
-        @ledger.wait_for_rows(@outage.rows) if @outage.primary_after?(at)
-        Shell.in_parallel(group) { |departure| leave(Machine.new(departure.name), departure.way) }
+        if @outage.primary_after?(at) then @workload.wait_for_rows(@outage.rows)
+        elsif at.positive? then let_clients_write
+        end
+        @faults.strike(group)
       end
+      @server.machine.cut if @outage.orchestrator == :cut
+      @from = Shell.now
     end
 
-    def leave(machine, way)
-      case way
-      when :cut then machine.cut
-      when :kill then machine.run('pkill', '-KILL', '-x', 'mariadbd')
-      when :stop then stop(machine)
-      when :shutdown
-        stop(machine)
-        machine.cut
-      end
+    def let_clients_write
+      wanted = @workload.rows + @outage.rows
+      deadline = Shell.now + BRIEF_WAIT
+      sleep 0.05 until @workload.rows >= wanted || Shell.now > deadline
     end
 
-    def stop(machine)
-      machine.run('systemctl', 'stop', Settings::MARIADB_UNIT)
-    end
-
-    # ---- who comes back
-
-    # As cron would have it, again and again.
-    def come_back(machine)
-      wait_until(@outage.returns.fetch(machine.name))
-      unless machine.running?
-        machine.boot
-        machine.wait_until_usable
+    def come_back
+      repairs = @outage.departures.map do |departure|
+        -> { at(@outage.returns.fetch(departure.name)) { @faults.repair(Machine.new(departure.name), departure.way) } }
       end
-      @first_runs[machine.name] = Shell.now
-      loop do
-        @runs[machine.name] << AgentRun.new(machine, shown: false).call
-        break if over?
-
-        sleep @outage.pauses.fetch(machine.name)
+      if @outage.habit? && @outage.circumstance != :pc_bootstrap
+        repairs << -> { at(@outage.returns.fetch(@outage.subject)) { @circumstance.finish } }
       end
+      repairs << -> { at(@outage.orchestrator_at) { disturb } } unless @outage.orchestrator == :up
+      Shell.in_parallel(repairs, &:call)
     end
 
     # What becomes of the orchestrator.
     def disturb
-      wait_until(@outage.orchestrator_at) unless @outage.orchestrator == :up
       case @outage.orchestrator
       when :down then @server.start_orchestrator
+      when :cut then @server.boot
       when :killed then @server.kill_orchestrator
-      when :restarted
-        RESTARTS.times do
-          @server.restart_orchestrator
-          sleep @outage.pauses.values.first
-        end
+      when :restarted then RESTARTS.times { |count| at(@outage.orchestrator_at + (3 * count)) { restart_orchestrator } }
       end
+    end
+
+    def restart_orchestrator
+      @server.stop_orchestrator
+      @server.start_orchestrator
     end
 
     # The moments are the experiment.
-    def wait_until(seconds)
+    def at(seconds)
       sleep [@from + seconds - Shell.now, 0].max
+      yield
     end
 
-    # ---- until it is whole
+    def recover
+      over = false
+      split = Thread.new { @circumstance.finish { over } } if @outage.circumstance == :pc_bootstrap
+      @seconds = follow_advice
+    ensure
+      over = true
+      split&.join
+    end
 
-    def watch
-      until over?
-        @whole_at = Status.whole?(@members) ? @whole_at || Shell.now : nil
-        sleep SEEN_EVERY
+    # Returns what `seconds` is.
+    def follow_advice
+      from = advised_at = Shell.now
+      reading = from + FIRST_READING
+      until Shell.now > [from + WHOLE_SECONDS, advised_at + WITHOUT_ADVICE].min
+        sleep SEEN_EVERY until (whole = @outage.setup.whole?) || Shell.now > reading
+        seconds = Shell.now - from
+        return seconds if operator.satisfied? && whole
+        next sleep(2) if Shell.now < reading # the status may lag
+
+        advised_at = Shell.now if operator.act
+        reading = Shell.now + NEXT_READING
       end
-    end
-
-    # Every member's agent is to have had a word.
-    def over?
-      return true if Shell.now > @from + Outage::BACK + WHOLE_SECONDS
-
-      @whole_at && @first_runs.length == @members.length
     end
   end
 end

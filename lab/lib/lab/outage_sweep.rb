@@ -1,30 +1,38 @@
 # frozen_string_literal: true
 
 require 'fileutils'
-require_relative 'ledger'
 require_relative 'leftovers'
 require_relative 'outage'
 require_relative 'outage_course'
+require_relative 'outage_setup'
+require_relative 'report_recorder'
+require_relative 'workload'
 
 module Lab
-  # Outages one after another on one cluster, each drawn by chance, while rows are written. The same seed draws the same
-  # ones. After one that went wrong it goes on with a new cluster.
+  # Random outages one after another, under a workload. An outage and its cluster's settings depend only on the seed and
+  # its number. After one that went wrong, the next has a new cluster.
   class OutageSweep
     MEMBERS = 3
+    OUTAGES_PER_SETUP = 5
     # Runs of all members within which nothing changes any more.
-    LAST_RUNS = 3
+    LAST_RUNS = 4
+    # Until a run that a watcher has started is over.
+    SETTLE_SECONDS = 30
 
     # What is to happen, outage by outage.
     attr_reader :plan
 
     # `only`: the numbers of those that are to happen; all of them when nil.
-    def initialize(count:, seed: Random.new_seed % 1_000_000, members: MEMBERS, only: nil)
+    def initialize(count:, seed: Random.new_seed % 1_000_000, members: MEMBERS, only: nil, platforms: {})
       @seed = seed
-      @names = Settings.member_names(members)
-      random = Random.new(seed)
-      drawn = (1..count).map { |number| Outage.new(number, @names, random) }
-      @plan = only ? drawn.select { |outage| only.include?(outage.number) } : drawn
+      setups = Hash.new do |all, at|
+        all[at] = OutageSetup.new(Settings.member_names(members), random('setup', at), platforms)
+      end
+      @plan = (only || (1..count)).map do |number|
+        Outage.new(number, setups[(number - 1) / OUTAGES_PER_SETUP], random('outage', number))
+      end
       @cluster = Cluster.new
+      @recorder = ReportRecorder.new(@cluster.server, File.join(log_dir, 'reports.jsonl'))
     end
 
     # Prints the table and what came of it; returns the rows, each with its complaints.
@@ -48,48 +56,74 @@ module Lab
 
     private
 
-    # One outage that went wrong does not spoil the next.
+    def random(*purpose)
+      Random.new(Digest::SHA256.hexdigest([@seed, *purpose].join(' ')).to_i(16))
+    end
+
     def judge(outage)
-      begin_with_a_whole_cluster
       Shell.say "outage #{outage.number}: #{outage}"
-      before = @ledger.rows
-      row = @ledger.keep { happen(outage) }
-      row.update(outage: outage, rows: @ledger.rows - before, gap: @ledger.longest_gap,
-                 complaints: row[:complaints] + @ledger.complaints)
+      form(outage) if @spoilt || @setup != outage.setup
+      @uuid = state_uuids.first
+      @bootstraps = Scenario.bootstraps(@setup.servers)
+      before = @workload.rows
+      row = record(outage) { happen(outage) }
+      row.update(outage: outage, rows: @workload.rows - before, gap: @workload.history.longest_gap)
     rescue Error => e
-      { outage: outage, complaints: ["it could not be judged: #{e.message.lines.first.chomp}"] }
+      { outage: outage, complaints: ["it could not be judged: #{e.message.lines.first(3).join(' ').split.join(' ')}"] }
     end
 
-    def begin_with_a_whole_cluster
-      form if @spoilt || @ledger.nil? || !ClusterTable.new(@cluster).complaints.empty?
-      @uuid = @cluster.state_uuids.first
-      @bootstraps = Scenario.bootstraps(@cluster.members)
+    def record(outage, &block)
+      @recorder.record({ seed: @seed, outage: outage.number, setup: @setup.to_s, cluster: @clusters }, &block)
     end
 
-    def form
-      @cluster.fresh(count: @names.length)
-      runs = AgentRun.together(@cluster.members, shown: false)
-      complaints = [*complaints_of_runs(runs), *ClusterTable.new(@cluster).complaints]
-      raise Error, "no cluster to begin with: #{complaints.join('; ')}" unless complaints.empty?
+    def form(outage)
+      @setup = outage.setup
+      @clusters = @clusters.to_i + 1
+      @cluster.choose_platforms(@setup.platforms)
+      @cluster.fresh(count: @setup.names.length, installed: true)
+      @setup.declare(@cluster.server.environment)
+      runs = record(outage) { run_until_nothing_changes }
+      keep(outage, runs, 'formation')
+      raise Error, "no cluster to begin with: #{complaints_of_runs(runs).join('; ')}" unless @setup.whole?
 
-      @ledger = Ledger.new(@cluster.members)
+      [@cluster.server.machine, *@cluster.members].each(&:sync) # Puppet does not sync all of its own files
+      @workload = Workload.new(@setup.servers, random: random('workload', outage.number))
+    end
+
+    def state_uuids
+      @setup.servers.map { |machine| Status.wsrep(machine)&.fetch('wsrep_cluster_state_uuid', nil) }.uniq
     end
 
     def happen(outage)
-      course = OutageCourse.new(outage, @cluster, @ledger).call
+      course = OutageCourse.new(outage, @cluster, @workload)
+      @workload.keep do
+        @workload.wait_for_rows(outage.rows)
+        @workload.wait_for_rows(outage.rows) if course.call.seconds
+      end
+      found = course.seconds ? complaints_afterwards(outage, course) : ["no way out: #{course.operator.last_status}"]
+      { steps: course.operator.steps, seconds: course.seconds, bootstraps: new_bootstraps, complaints: found }
+    ensure
+      keep(outage, course.runs, 'outage')
+      File.write(log_file(outage, 'operator.log'), course.operator.transcript.join)
+    end
+
+    # The rows are compared first: the status has called the cluster healthy.
+    def complaints_afterwards(outage, course)
+      rows = @workload.complaints
       last = run_until_nothing_changes
-      keep(outage, [*course.runs.values.flatten, *last])
-      bootstraps = Scenario.bootstraps(@cluster.members) - @bootstraps
-      { runs: course.runs.transform_values { |runs| runs.map(&:code) }, seconds: course.seconds, bootstraps: bootstraps,
-        complaints: [*complaints_of_runs(course.runs.values.flatten + last), *complaints_of_last(last),
-                     *complaints_of_bootstraps(outage, bootstraps), *other_cluster,
-                     *ClusterTable.new(@cluster).complaints, *Leftovers.new(@cluster).complaints] }
+      keep(outage, last, 'afterwards')
+      [*rows, *dead_letters(course.runs), *complaints_of_runs(last), *complaints_of_last(last),
+       *complaints_of_bootstraps(outage, new_bootstraps), *other_cluster(course), *leftovers]
+    end
+
+    def new_bootstraps
+      Scenario.bootstraps(@setup.servers) - @bootstraps
     end
 
     def run_until_nothing_changes
       runs = []
       LAST_RUNS.times do
-        runs = AgentRun.together(@cluster.members, shown: false)
+        runs = AgentRun.together(@cluster.members, *AgentRun::BESIDE_WATCHER, shown: false)
         break if runs.all? { |run| run.code.zero? }
       end
       runs
@@ -99,7 +133,11 @@ module Lab
 
     def complaints_of_runs(runs)
       found = runs.reject(&:ok?).map { |run| "#{run.name}: a run ended with #{run.code} (#{run.meaning})" }
-      found + runs.flat_map { |run| run.output.lines.grep(/a message was refused/).map(&:strip) }
+      found + dead_letters(runs)
+    end
+
+    def dead_letters(runs)
+      runs.flat_map { |run| run.output.lines.grep(/a message was refused/).map(&:strip) }
     end
 
     def complaints_of_last(runs)
@@ -112,26 +150,43 @@ module Lab
       ["the members' journals tell of #{count} bootstraps more, where at most #{outage.restarts.max} may be"]
     end
 
-    def other_cluster
-      now = @cluster.state_uuids
-      now == [@uuid] ? [] : ["the state UUID was #{@uuid} and is #{now.join(', ')}"]
+    # An operator's bootstrap gives the cluster a new UUID.
+    def other_cluster(course)
+      now = state_uuids
+      return [] if now == [@uuid] || course.operator.steps.any? { |step| step.action == :bootstrap }
+
+      ["the state UUID was #{@uuid} and is #{now.join(', ')}"]
+    end
+
+    def leftovers
+      deadline = Shell.now + SETTLE_SECONDS
+      loop do
+        found = Leftovers.new(@cluster).complaints
+        found << 'the last runs left the cluster incomplete' unless @setup.whole?
+        return found if found.empty? || Shell.now > deadline
+
+        sleep 2
+      end
     end
 
     # ---- telling it
 
-    def keep(outage, runs)
+    def log_file(outage, name)
+      File.join(log_dir, format('%<outage>03d-%<name>s', outage: outage.number, name: name))
+    end
+
+    def keep(outage, runs, phase)
       runs.each_with_index do |run, at|
-        name = format('%<outage>03d-%<run>02d-%<name>s.log', outage: outage.number, run: at, name: run.name)
         text = run.lines.map { |seconds, line| format('%<seconds>7.2f  %<line>s', seconds: seconds, line: line) }
-        File.write(File.join(log_dir, name), "#{text.join}\nexit code #{run.code} after #{run.seconds.round(2)} s\n")
+        File.write(log_file(outage, "#{phase}-#{at}-#{run.name}.log"),
+                   "#{text.join}\nexit code #{run.code} after #{run.seconds.round(2)} s\n")
       end
     end
 
     def keep_journals(outage)
-      [@cluster.server.machine, *@cluster.members].select(&:running?).each do |machine|
-        name = format('%<outage>03d-%<name>s.journal', outage: outage.number, name: machine.name)
-        File.write(File.join(log_dir, name),
-                   machine.try('journalctl', '--no-pager', '-o', 'short-precise', '-n', '2000').out)
+      [@cluster.server.machine, *@cluster.members].each do |machine|
+        journal = Shell.try('journalctl', '--directory', machine.journal_dir, '-o', 'short-precise', '-n', '6000')
+        File.write(log_file(outage, "#{machine.name}.journal"), journal.out)
       end
     end
 
@@ -141,9 +196,10 @@ module Lab
       return "#{head} #{verdict}" unless row[:rows]
 
       back = row[:seconds] ? format('whole in %<seconds>.1f s', seconds: row[:seconds]) : 'never whole'
-      codes = row[:runs].map { |name, runs| "#{name} #{runs.join('-')}" }.join(' ')
-      format('%<head>s %<back>s, bootstraps %<bootstraps>d, rows %<rows>d, gap %<gap>.1f s, %<codes>s; %<verdict>s',
-             head: head, back: back, codes: codes, verdict: verdict, **row.slice(:bootstraps, :rows, :gap))
+      steps = row[:steps].empty? ? 'nothing' : row[:steps].join(', ')
+      format('%<head>s %<back>s, bootstraps %<bootstraps>d, transactions %<rows>d, gap %<gap>.1f s, ' \
+             'operator: %<steps>s; %<verdict>s',
+             head: head, back: back, steps: steps, verdict: verdict, **row.slice(:bootstraps, :rows, :gap))
     end
 
     def summary(rows)
@@ -151,7 +207,7 @@ module Lab
       failed = rows.count { |row| !row[:complaints].empty? }
       judged = rows.select { |row| row[:rows] }
       ['', *times_line('all members gone', full), *times_line('one or two gone', parts),
-       format('%<bootstraps>d bootstraps, %<rows>d rows acknowledged, longest gap %<gap>.1f s',
+       format('%<bootstraps>d bootstraps, %<rows>d transactions acknowledged, longest gap %<gap>.1f s',
               bootstraps: judged.sum { |row| row[:bootstraps] }, rows: judged.sum { |row| row[:rows] },
               gap: judged.map { |row| row[:gap] }.max.to_f),
        "seed #{@seed}", "#{rows.length - failed} passed, #{failed} failed"].join("\n")
@@ -161,7 +217,7 @@ module Lab
       seconds = rows.filter_map { |row| row[:seconds] }.sort
       return [] if seconds.empty?
 
-      [format('%<what>s, %<count>d times: from the first run of the last member until it was whole ' \
+      [format('%<what>s, %<count>d times: from the last return until it was whole ' \
               '%<min>.1f s at least, %<median>.1f s (median), %<max>.1f s at most',
               what: what, count: seconds.length, min: seconds.first, median: seconds[seconds.length / 2],
               max: seconds.last)]

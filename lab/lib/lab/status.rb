@@ -46,13 +46,14 @@ module Lab
       values.to_h { |name, value| [name, NUMBERS.include?(name) ? value.to_i : value] }
     end
 
-    # Do all of these say that they are Synced members of one cluster, and that it has no others?
-    def self.whole?(machines)
+    # Do all of these say that they are Synced members of one cluster, and that it has no others? `size` includes
+    # arbitrators.
+    def self.whole?(machines, size: machines.length)
       views = Shell.in_parallel(machines) { |machine| wsrep(machine) }
       return false unless views.all? { |view| view && SYNCED.all? { |name, value| view[name] == value } }
 
       views.map { |view| view['wsrep_cluster_state_uuid'] }.uniq.one? &&
-        views.all? { |view| view['wsrep_cluster_size'] == machines.length }
+        views.all? { |view| view['wsrep_cluster_size'] == size }
     rescue Error # one of them is off, or was cut in this very moment
       false
     end

@@ -1,0 +1,42 @@
+# frozen_string_literal: true
+
+module Lab
+  # The steps that the output of `puppet galera status` advises. Its commands stand in single quotes.
+  module Advice
+    # `names`: the members that the advice is about; empty if it names none.
+    Step = Struct.new(:action, :names) do
+      def to_s
+        [action, *names].join(' ')
+      end
+    end
+
+    # In the order in which they are taken.
+    ACTIONS = {
+      end_lock: /read lock|UNLOCK TABLES/i,
+      stop: /'systemctl stop[^']*'/,
+      restart: /'systemctl (?:re)?start[^']*'/,
+      empty_datadir: /'mariadb-install-db[^']*'/,
+      start: /'puppet galera start[^']*'/,
+      run_agent: /'puppet agent -t'/,
+      exclude: /'puppet galera exclude[^']*'/,
+      bootstrap: /'puppet galera bootstrap[^']*'/
+    }.freeze
+    MEMBER = /\b(db\d+)\.#{Regexp.escape(Settings::DOMAIN)}/.freeze
+
+    module_function
+
+    def steps(status)
+      ACTIONS.flat_map do |action, pattern|
+        paragraphs(status).filter_map do |text|
+          command = text[pattern] or next
+          Step.new(action, (command.match?(MEMBER) ? command : text).scan(MEMBER).flatten.uniq)
+        end
+      end.uniq
+    end
+
+    # Each problem with the lines that are indented below it, without the heading and the table of members.
+    def paragraphs(status)
+      status.lines.drop(1).take_while { |line| !line.match?(/\A\s*MEMBER\s/) }.slice_before(/\A {0,2}\S/).map(&:join)
+    end
+  end
+end

@@ -1,0 +1,125 @@
+# frozen_string_literal: true
+
+module Lab
+  # What precedes the faults of a random outage: work that they interrupt, or an administrator's habit.
+  class Circumstance
+    DATADIR = '/var/lib/mysql'
+    BACKUP_UNIT = 'forgotten-backup.service'
+    SECONDS = 120
+    ROWS = 30
+
+    # The agent runs that it started, as threads.
+    attr_reader :runs
+
+    def initialize(outage, cluster, workload, faults)
+      @outage = outage
+      @cluster = cluster
+      @workload = workload
+      @faults = faults
+      @machine = Machine.new(outage.subject)
+      @runs = []
+    end
+
+    # Returns at the moment for the faults.
+    def prepare
+      send(@outage.circumstance) if @outage.circumstance
+    end
+
+    # When the subject's time has come. A member that was made Primary by hand stays cut off until the operator stops
+    # it, or the block is true: Galera would otherwise end one of the two sides by itself.
+    def finish
+      case @outage.circumstance
+      when :emptied_datadir then start_database
+      when :old_image, :pc_bootstrap_and_reboot then @faults.repair(@machine, :shutdown)
+      when :pc_bootstrap
+        sleep 0.2 until !@machine.try('pgrep', '-x', 'mariadbd').ok? || yield
+        reconnect
+      end
+    end
+
+    private
+
+    def ddl
+      @workload.start_alter
+    end
+
+    def transfer
+      stop_database
+      @machine.run('rm', "#{DATADIR}/grastate.dat")
+      start_database
+      Shell.wait_until("a state transfer to #{@machine.name}", seconds: SECONDS, every: 0.02) do
+        File.exist?(File.join(@machine.disk, DATADIR, 'sst_in_progress'))
+      end
+    end
+
+    def rolling_restart
+      @outage.setup.declare(@cluster.server.environment,
+                            wait: @outage.wait, values: { 'extra_settings' => "# changed in outage #{@outage.number}" })
+      servers = @outage.setup.servers
+      @runs = servers.map { |machine| Thread.new { AgentRun.new(machine, shown: false).call } }
+      Shell.wait_until('a member to restart', seconds: SECONDS) { servers.any? { |one| Status.wsrep(one).nil? } }
+    end
+
+    def pc_bootstrap
+      @faults.apply(@machine, :partition)
+      wait_for('wsrep_cluster_status', 'non-Primary')
+      @workload.history.give_up(@machine.name)
+      @machine.run('mariadb', '--execute', "SET GLOBAL wsrep_provider_options = 'pc.bootstrap=YES'")
+      wait_for('wsrep_cluster_status', 'Primary')
+      @workload.wait_for_rows(ROWS)
+    end
+
+    def pc_bootstrap_and_reboot
+      pc_bootstrap
+      @machine.shut_down
+      reconnect
+      @workload.wait_for_rows(ROWS)
+    end
+
+    def emptied_datadir
+      stop_database
+      @machine.run('find', DATADIR, '-mindepth', '1', '-delete')
+    end
+
+    def forgotten_lock
+      @machine.run('systemd-run', '--collect', '--quiet', "--unit=#{BACKUP_UNIT}", 'sh', '-c',
+                   '(echo "FLUSH TABLES WITH READ LOCK;"; sleep infinity) | mariadb')
+      wait_for('wsrep_local_state_comment', 'Donor/Desynced')
+    end
+
+    # The image is a snapshot of the running machine. Before it is put back, the others have everything.
+    def old_image
+      image = File.join(@machine.dir, 'snapshot.img')
+      @faults.apply(@machine, :freeze)
+      @machine.drive.save(image)
+      @faults.repair(@machine, :freeze)
+      @workload.wait_for_rows(ROWS)
+      @runs = [Thread.new { AgentRun.new(@machine, shown: false).call }.join] # it reports its later position
+      @machine.shut_down
+      @workload.wait_for_rows(ROWS)
+      @machine.drive.restore(image)
+      File.delete(image)
+    end
+
+    def reconnect
+      @workload.history.trust(@machine.name)
+      @faults.repair(@machine, :partition)
+    end
+
+    # Afterwards the others have everything that it acknowledged.
+    def stop_database
+      @machine.run('timeout', SECONDS, 'systemctl', 'stop', Settings::MARIADB_UNIT)
+      @workload.wait_for_rows(ROWS)
+    end
+
+    def start_database
+      @machine.run('systemctl', 'start', '--no-block', Settings::MARIADB_UNIT)
+    end
+
+    def wait_for(variable, value)
+      Shell.wait_until("#{@machine.name} to be #{value}", seconds: SECONDS) do
+        Status.wsrep(@machine)&.fetch(variable, nil) == value
+      end
+    end
+  end
+end

@@ -1,0 +1,51 @@
+# frozen_string_literal: true
+
+module Lab
+  # The settings of the cluster that some outages in a row happen to, drawn at random.
+  class OutageSetup
+    # MariaDB 10.11 twice as often as 11.8 and 10.5.
+    PLATFORMS = %w[debian12 debian12 debian13 debian11].freeze
+    TRANSFER_METHODS = %w[rsync mariabackup].freeze
+    BINARY_LOGS = { 'mysqld' => { 'log_bin' => 'mysql-bin', 'log_slave_updates' => 'ON' } }.freeze
+
+    # `arbitrator`: the name of the member that is one, or nil.
+    attr_reader :names, :platforms, :binary_logs, :transfer_method, :arbitrator
+
+    # `platforms`: what the user chose, as for Cluster#choose_platforms. Then none is drawn.
+    def initialize(names, random, platforms = {})
+      @names = names
+      drawn = PLATFORMS.sample(random: random)
+      @platforms = (platforms.keys - [Settings::SERVER]).empty? ? platforms.merge('all' => drawn) : platforms
+      @binary_logs = random.rand < 0.5
+      @transfer_method = TRANSFER_METHODS.sample(random: random)
+      @arbitrator = names.last if random.rand < 0.25 && names.length > 2
+    end
+
+    def data_names
+      names - [arbitrator]
+    end
+
+    # The machines with a database server.
+    def servers
+      data_names.map { |name| Machine.new(name) }
+    end
+
+    def whole?
+      Status.whole?(servers, size: names.length)
+    end
+
+    # Writes the environment. `wait`: the time limit of agent runs. `values` go to site.pp.
+    def declare(environment, wait: nil, values: {})
+      parameters = { 'wait' => wait, 'wsrep_sst_method' => transfer_method,
+                     'override_options' => (BINARY_LOGS if binary_logs) }.compact
+      environment.write('cluster_size' => names.length, 'galera::watcher::agent_runs' => true,
+                        'member_parameters' => parameters, **values)
+      environment.write_node(Settings.certname(arbitrator), 'arbitrator' => true) if arbitrator
+    end
+
+    def to_s
+      [*platforms.values.uniq, transfer_method, ('binary logs' if binary_logs),
+       ("arbitrator #{arbitrator}" if arbitrator)].compact.join(', ')
+    end
+  end
+end

@@ -1,0 +1,29 @@
+# frozen_string_literal: true
+
+require_relative 'spec_helper'
+require 'lab/advice'
+
+RSpec.describe Lab::Advice do
+  def steps(*lines)
+    table = ["  MEMBER        STATE\n", "  db1.lab.test  Primary/Synced\n"]
+    described_class.steps(["cluster_1: blocked\n", *lines.map { |line| "  #{line}\n" }, *table].join).map(&:to_s)
+  end
+
+  it 'finds none in a problem without a command' do
+    expect(steps('db2.lab.test is silent')).to eq([])
+  end
+
+  it 'applies a command to the members that its problem names, and puts decisions last' do
+    expect(steps("waits for db2.lab.test, db3.lab.test; 'puppet galera exclude cluster_1 MEMBER' or 'puppet agent -t'"))
+      .to eq(['run_agent db2 db3', 'exclude db2 db3'])
+  end
+
+  it 'prefers the member that the command names' do
+    expect(steps("db3.lab.test had more; 'puppet galera bootstrap cluster_1 db1.lab.test'")).to eq(['bootstrap db1'])
+  end
+
+  it 'reads a next step that is indented below its problem' do
+    expect(steps('db2.lab.test failed', "  next: run 'puppet agent -t'", 'db3.lab.test is silent'))
+      .to eq(['run_agent db2'])
+  end
+end
