@@ -6,6 +6,6 @@ end
 
 %w[
   settings shell cgroup network platform disk machine imitation roots release environment agent_run server status
-  told_status cluster
+  told_status cluster saved_cluster
   cluster_table hand_formation hand_recovery cli
 ].each { |part| require_relative "lab/#{part}" }

@@ -203,9 +203,9 @@ module Lab
       Settings.path('certificates', *name)
     end
 
-    # They are good for one CA only, which is made and removed with the server.
+    # They and the saved clusters are good for one CA only, which is made and removed with the server.
     def forget_certificates
-      FileUtils.rm_rf([certificates, Settings.path('plugins')])
+      FileUtils.rm_rf([certificates, Settings.path('plugins'), Settings.path('saved')])
     end
 
     def copy(source, target)

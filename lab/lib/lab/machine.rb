@@ -66,6 +66,22 @@ module Lab
       files.each { |path, content| write(path, content) }
     end
 
+    # Copies it to a new directory. Nothing may write to its disk meanwhile.
+    def save(target)
+      FileUtils.mkdir_p(target)
+      FileUtils.cp(%w[platform lowerdir].map { |file| File.join(dir, file) }, target)
+      drive.save(File.join(target, 'saved.img'))
+    end
+
+    # Creates it from such a directory.
+    def restore(source)
+      raise Error, "#{name} exists already" if exist?
+
+      FileUtils.mkdir_p(dir)
+      FileUtils.cp(%w[platform lowerdir].map { |file| File.join(source, file) }, dir)
+      drive.restore(File.join(source, 'saved.img'))
+    end
+
     def boot
       raise Error, "#{name} is running already" if running?
       raise Error, "there is no machine #{name}; make it with: lab up" unless exist?

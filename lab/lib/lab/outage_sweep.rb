@@ -62,7 +62,7 @@ module Lab
 
     def judge(outage)
       Shell.say "outage #{outage.number}: #{outage}"
-      form(outage) if @spoilt || @setup != outage.setup
+      new_cluster(outage) if @spoilt || @setup != outage.setup
       @uuid = state_uuids.first
       @bootstraps = Scenario.bootstraps(@setup.servers)
       before = @workload.rows
@@ -76,18 +76,29 @@ module Lab
       @recorder.record({ seed: @seed, outage: outage.number, setup: @setup.to_s, cluster: @clusters }, &block)
     end
 
-    def form(outage)
+    def new_cluster(outage)
       @setup = outage.setup
       @clusters = @clusters.to_i + 1
       @cluster.choose_platforms(@setup.platforms)
+      declare
+      saved = SavedCluster.new(@cluster, @setup.names)
+      saved.exist? ? saved.restore { declare } : form(outage, saved)
+      [@cluster.server.machine, *@cluster.members].each(&:sync) # Puppet does not sync all of its own files
+      @workload = Workload.new(@setup.servers, random: random('workload', outage.number))
+    end
+
+    def form(outage, saved)
       @cluster.fresh(count: @setup.names.length, installed: true)
-      @setup.declare(@cluster.server.environment)
-      runs = record(outage) { run_until_nothing_changes }
+      declare
+      runs = record(outage) { run_agents_until { @setup.whole? } }
       keep(outage, runs, 'formation')
       raise Error, "no cluster to begin with: #{complaints_of_runs(runs).join('; ')}" unless @setup.whole?
 
-      [@cluster.server.machine, *@cluster.members].each(&:sync) # Puppet does not sync all of its own files
-      @workload = Workload.new(@setup.servers, random: random('workload', outage.number))
+      saved.save unless @setup.arbitrator # garbd does not remember its last component
+    end
+
+    def declare
+      @setup.declare(@cluster.server.environment)
     end
 
     def state_uuids
@@ -110,7 +121,7 @@ module Lab
     # The rows are compared first: the status has called the cluster healthy.
     def complaints_afterwards(outage, course)
       rows = @workload.complaints
-      last = run_until_nothing_changes
+      last = run_agents_until { |runs| runs.all? { |run| run.code.zero? } }
       keep(outage, last, 'afterwards')
       [*rows, *dead_letters(course.runs), *complaints_of_runs(last), *complaints_of_last(last),
        *complaints_of_bootstraps(outage, new_bootstraps), *other_cluster(course), *leftovers]
@@ -120,11 +131,12 @@ module Lab
       Scenario.bootstraps(@setup.servers) - @bootstraps
     end
 
-    def run_until_nothing_changes
+    # Returns the last round of runs.
+    def run_agents_until
       runs = []
       LAST_RUNS.times do
         runs = AgentRun.together(@cluster.members, *AgentRun::BESIDE_WATCHER, shown: false)
-        break if runs.all? { |run| run.code.zero? }
+        break if yield runs
       end
       runs
     end

@@ -12,6 +12,8 @@ module Lab
     # What mariadbd says when it was started with --wsrep-new-cluster, and only then.
     BOOTSTRAP_LINE = 'WSREP: Connecting with bootstrap option: 1'
     MEMBERS = 3
+    # The module's default: watchers start agent runs.
+    WATCHED = { 'galera::watcher::agent_runs' => true }.freeze
 
     class << self
       # What members are unless a scenario says otherwise: see Cluster#choose_platforms.
@@ -125,18 +127,36 @@ module Lab
       server.environment.write({ 'cluster_size' => size }.merge(values))
     end
 
-    # A whole cluster: the one that is there, or a new one.
-    def formed_cluster
+    # A whole cluster that runs with these values: the one that is there, a saved one, or a new one, which is saved.
+    def formed_cluster(values = {})
       cluster.choose_platforms(self.class.platforms)
-      if as_wanted? && self.class.runs_with.to_h.empty? && ClusterTable.new(cluster).complaints.empty?
-        declare
-        @bootstraps = self.class.bootstraps(cluster.members) # its birth, and what other scenarios made of it
-        return
+      running = running_values
+      change(values)
+      saved = SavedCluster.new(cluster, Settings.member_names(size))
+      if running != values
+        saved.exist? ? saved.restore { declare(values) } : form_and_save(saved, values, anew: running != {})
       end
+      self.class.spoilt = false
+      @bootstraps = self.class.bootstraps(cluster.members) # its birth, and what other scenarios made of it
+    end
 
-      fresh_cluster
-      run_together
+    # Those of the cluster that is there; nil if it is not whole, or not as wanted. Of one that an earlier command left,
+    # only the usual ones are recognised.
+    def running_values
+      return unless as_wanted? && ClusterTable.new(cluster).complaints.empty?
+      return self.class.runs_with if self.class.runs_with
+
+      before = server.environment.digest
+      declare
+      {} if server.environment.digest == before
+    end
+
+    # `anew`: otherwise the usual cluster that is there gets the values.
+    def form_and_save(saved, values, anew:)
+      anew ? fresh_cluster(values) : @bootstraps = self.class.bootstraps(cluster.members)
+      expect_ok run_together
       expect_whole
+      saved.save if anew
     end
 
     # The members that the scenario speaks of, of the platforms that were chosen, as a scenario left them that passed.
@@ -146,13 +166,17 @@ module Lab
 
     def run_together
       note 'puppet agent -t on all members at the same time'
-      keep(cluster.run(cluster.members)).tap { expect_told }
+      keep(cluster.run(cluster.members, *lock_arguments)).tap { expect_told }
     end
 
     # With a block: called with each line of output as it comes, while the agent runs.
     def run_agent(machine, *arguments, &on_line)
       note "puppet agent -t on #{machine.name}"
-      keep([AgentRun.new(machine, *arguments).call(&on_line)]).tap { expect_told }.first
+      keep([AgentRun.new(machine, *lock_arguments, *arguments).call(&on_line)]).tap { expect_told }.first
+    end
+
+    def lock_arguments
+      self.class.runs_with.to_h >= WATCHED ? AgentRun::BESIDE_WATCHER : []
     end
 
     def keep(outcomes)

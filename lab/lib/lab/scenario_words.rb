@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative 'ledger'
+require_relative 'workload'
 
 # What scenarios say of a cluster that lives: rows that are written, members that go and come back, and whom the others
 # wait for.
@@ -15,6 +16,8 @@ module Lab
     ASKED_EVERY = 0.0005
     # Galera takes a member for dead after five seconds, and forms a new component.
     NOTICED_SECONDS = 60
+    # A run that does not help is repeated after half a minute, and then after a minute.
+    MENDED_SECONDS = 240
 
     private
 
@@ -27,9 +30,14 @@ module Lab
       keep_ledger(&block)
     end
 
+    # The same as in production: an application's transactions, and watchers that start agent runs.
+    def with_workload(&block)
+      formed_cluster(WATCHED)
+      keep_ledger(ledger: Workload.new(cluster.members), &block)
+    end
+
     # The same with the cluster that is there. Returns the ledger.
-    def keep_ledger(machines = cluster.members)
-      ledger = Ledger.new(machines)
+    def keep_ledger(machines = cluster.members, ledger: Ledger.new(machines))
       uuid = state_uuid(machines)
       ledger.keep { yield ledger }
       now = state_uuid(machines.select(&:exist?))
@@ -122,6 +130,15 @@ module Lab
       expect_ok run_together
       expect_whole(restarts: restarts)
       ledger.wait_for_rows(5)
+    end
+
+    # The same without a run by hand.
+    def expect_back_by_itself(ledger, restarts:)
+      Shell.wait_until('the watchers to restore the cluster', seconds: MENDED_SECONDS, every: 0.5) do
+        Status.whole?(cluster.members)
+      end
+      ledger.wait_for_rows(5)
+      expect_whole(restarts: restarts)
     end
 
     # Runs that cannot bring the cluster back: they are well, start nothing, and say whom they wait for. `broken`: a

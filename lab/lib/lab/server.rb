@@ -118,11 +118,20 @@ module Lab
     end
 
     # Throws away what the orchestrator has stored. Where something else is declared than before, the server's own agent
-    # run puts it in place.
-    def forget_cluster
+    # run puts it in place. `restore`: a directory from `save_store`, which it continues with.
+    def forget_cluster(restore: nil)
       stop_orchestrator
       machine.run('find', ORCHESTRATOR_STATE, '-mindepth', '1', '-delete')
+      Shell.run('cp', '-aT', restore, File.join(machine.disk, ORCHESTRATOR_STATE)) if restore
+      machine.sync
       applied?(what_is_declared) ? start_orchestrator : apply_own_catalog
+    end
+
+    def save_store(target)
+      stop_orchestrator
+      Shell.run('cp', '-aT', File.join(machine.disk, ORCHESTRATOR_STATE), target)
+    ensure
+      start_orchestrator
     end
 
     # With its socket: else the next agent that connects would start it.
@@ -157,11 +166,11 @@ module Lab
       machine.run('rm', '-rf', REPORTS_DIR)
     end
 
-    private
-
     def what_is_declared
       "#{environment.digest} #{machine.try('cat', INSTALLED).out}"
     end
+
+    private
 
     def applied?(declared)
       machine.try('cat', APPLIED).out == declared

@@ -45,8 +45,8 @@ module Lab
 end
 
 Lab::Scenario.define 'member-killed', 'kill -9 of one mariadbd: it comes back by itself, and nothing else moves' do
-  with_ledger do |ledger|
-    ledger.wait_for_rows(Lab::Scenario::ROWS)
+  with_workload do |workload|
+    workload.wait_for_rows(Lab::Scenario::ROWS)
     signal_database(member(2), 'KILL')
     wait_until_whole
     expect_second_run_changes_nothing

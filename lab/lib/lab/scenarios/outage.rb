@@ -77,23 +77,23 @@ module Lab
 end
 
 Lab::Scenario.define 'outage-instant', 'power goes everywhere at one instant: the cluster is back, every row with it' do
-  with_ledger do |ledger|
-    ledger.wait_for_rows(20)
+  with_workload do |workload|
+    workload.wait_for_rows(20)
     cut(*cluster.members)
     boot(*cluster.members)
-    expect_back(ledger, restarts: 0..1)
+    expect_back_by_itself(workload, restarts: 0..1)
   end
 end
 
 Lab::Scenario.define 'outage-unfinished-files', 'power fails while servers create their files: the cluster is back' do
-  with_ledger do |ledger|
-    ledger.wait_for_rows(20)
+  with_workload do |workload|
+    workload.wait_for_rows(20)
     cut(*cluster.members)
     leave_files(member(1), 'tc.log' => '', 'ddl_recovery.log' => '', 'ibtmp1' => '')
     leave_files(member(2), 'tc.log' => "\0" * 24_576, 'gvwstate.dat' => '')
     leave_files(member(3), 'tc.log' => "A#\x05t".ljust(24_576, "\0"), 'galera.cache' => '')
     boot(*cluster.members)
-    expect_back(ledger, restarts: 0..1)
+    expect_back_by_itself(workload, restarts: 0..1)
   end
 end
 

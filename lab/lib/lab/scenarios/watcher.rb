@@ -9,15 +9,11 @@ module Lab
     DAEMON_DROPIN = '/etc/systemd/system/puppet.service.d/behind-lock.conf'
     # In which a watcher would have started a run.
     QUIET_SECONDS = 30
-    # A run that does not help is repeated after half a minute, and then after a minute.
-    MENDED_SECONDS = 240
 
     private
 
     def with_watchers(&block)
-      formed_cluster
-      change('galera::watcher::agent_runs' => true)
-      expect_ok run_together
+      formed_cluster(WATCHED)
       keep_ledger(&block)
     end
 
@@ -52,11 +48,7 @@ Lab::Scenario.define 'watched-outage', 'power goes on all members, and their wat
     ledger.wait_for_rows(Lab::Scenario::ROWS)
     stop_one_after_another(ledger)
     boot(*cluster.members)
-    Lab::Shell.wait_until('the cluster to be whole without a hand', seconds: Lab::Scenario::MENDED_SECONDS) do
-      Lab::Status.whole?(cluster.members)
-    end
-    ledger.wait_for_rows(5)
-    expect_whole(restarts: 1..1)
+    expect_back_by_itself(ledger, restarts: 1..1)
     expect agent_runs.positive?, 'no watcher has started an agent run'
     note "agent runs that watchers started: #{agent_runs}"
   end

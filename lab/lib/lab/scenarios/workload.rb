@@ -1,11 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../workload'
-
 Lab::Scenario.define 'workload', 'conflicting transactions and DDL, a killed server, a power cut: all rows agree' do
-  formed_cluster
-  workload = Lab::Workload.new(cluster.members)
-  workload.keep do
+  kept = with_workload do |workload|
     workload.wait_for_rows(100)
     workload.start_alter
     workload.wait_for_rows(100)
@@ -14,12 +10,11 @@ Lab::Scenario.define 'workload', 'conflicting transactions and DDL, a killed ser
     wait_until_whole
     cut(*cluster.members)
     boot(*cluster.members)
-    expect_back(workload, restarts: 0..1)
+    expect_back_by_itself(workload, restarts: 0..1)
   end
-  expect_all_rows(workload)
 
   note 'one member loses a transaction behind the back of Galera'
   self.class.spoilt = true
   member(3).run('mariadb', '--execute', 'SET wsrep_on = OFF; DELETE FROM app.transactions ORDER BY id LIMIT 1')
-  expect workload.complaints.last.to_s.include?('checksums'), "that is not noticed: #{workload.complaints}"
+  expect kept.complaints.last.to_s.include?('checksums'), "that is not noticed: #{kept.complaints}"
 end

@@ -1,0 +1,69 @@
+# frozen_string_literal: true
+
+require 'digest/sha2'
+require 'fileutils'
+
+module Lab
+  # A formed cluster, saved as its members' disks and the orchestrator's store. It is restored as after a crash of all
+  # members at one moment, from which Galera recovers by itself. There is one for each release, environment and set of
+  # members, until the lab is removed.
+  class SavedCluster
+    WHOLE_SECONDS = 120
+
+    # For what the server declares now, and these members.
+    def initialize(cluster, names)
+      @cluster = cluster
+      @server = cluster.server
+      @machines = names.map { |name| Machine.new(name) }
+      roots = names.map { |name| Roots.new("#{cluster.platform_of(name).name}#{Roots::INSTALLED}").path }
+      @dir = Settings.path('saved', Digest::SHA256.hexdigest([@server.what_is_declared, *roots].join(' '))[0, 12])
+    end
+
+    def exist?
+      File.directory?(@dir)
+    end
+
+    # The cluster must be whole and idle.
+    def save
+      unfinished = "#{@dir}.unfinished"
+      FileUtils.rm_rf(unfinished)
+      FileUtils.mkdir_p(unfinished)
+      Shell.step('cluster: saved') do
+        paused { Shell.in_parallel(@machines) { |machine| machine.save(File.join(unfinished, machine.name)) } }
+        @server.save_store(File.join(unfinished, 'store'))
+        wait_until_whole
+      end
+      File.rename(unfinished, @dir)
+    end
+
+    # The block declares the members' values again. They are left out meanwhile: the server's catalog does not depend on
+    # them, and would be applied for nothing.
+    def restore
+      Shell.step('cluster: restored') do
+        @cluster.remove(@cluster.members)
+        @server.environment.write('cluster_size' => @machines.length)
+        @server.forget_cluster(restore: File.join(@dir, 'store'))
+        yield
+        Shell.in_parallel(@machines) { |machine| machine.restore(File.join(@dir, machine.name)) }
+        @machines.each(&:boot)
+        wait_until_whole
+        @machines.each(&:wait_until_booted)
+      end
+    end
+
+    private
+
+    def paused
+      @machines.each { |machine| machine.run('pkill', '-STOP', '-x', 'mariadbd') }
+      yield
+    ensure
+      @machines.each { |machine| machine.try('pkill', '-CONT', '-x', 'mariadbd') }
+    end
+
+    def wait_until_whole
+      Shell.wait_until("the saved cluster #{@dir} to be whole", seconds: WHOLE_SECONDS, every: 0.2) do
+        Status.whole?(@machines)
+      end
+    end
+  end
+end
