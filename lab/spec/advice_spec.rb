@@ -18,6 +18,10 @@ RSpec.describe Lab::Advice do
       .to eq(['run_agent db2 db3', 'exclude db2 db3'])
   end
 
+  it 'leaves notices alone' do
+    expect(steps('notice: db2.lab.test runs with a setting', "  next: run 'puppet agent -t'")).to eq([])
+  end
+
   it 'prefers the member that the command names' do
     expect(steps("db3.lab.test had more; 'puppet galera bootstrap cluster_1 db1.lab.test'")).to eq(['bootstrap db1'])
   end

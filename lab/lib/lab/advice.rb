@@ -12,7 +12,7 @@ module Lab
 
     # In the order in which they are taken.
     ACTIONS = {
-      end_lock: /read lock|UNLOCK TABLES/i,
+      end_lock: /\bend [a-z ]*session [a-z ]*lock/,
       stop: /'systemctl stop[^']*'/,
       restart: /'systemctl (?:re)?start[^']*'/,
       empty_datadir: /'mariadb-install-db[^']*'/,
@@ -34,9 +34,10 @@ module Lab
       end.uniq
     end
 
-    # Each problem with the lines that are indented below it, without the heading and the table of members.
+    # Each problem with the lines that are indented below it, without the heading, notices and table of members.
     def paragraphs(status)
-      status.lines.drop(1).take_while { |line| !line.match?(/\A\s*MEMBER\s/) }.slice_before(/\A {0,2}\S/).map(&:join)
+      lines = status.lines.drop(1).take_while { |line| !line.match?(/\A\s*MEMBER\s/) }
+      lines.slice_before(/\A {0,2}\S/).map(&:join).grep_v(/\A\s*notice:/)
     end
   end
 end

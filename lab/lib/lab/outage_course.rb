@@ -15,7 +15,7 @@ module Lab
     # The operator gives up when the status has had no advice for this long.
     WITHOUT_ADVICE = 150
     SEEN_EVERY = 0.5
-    # Between two groups, where the cluster may not be taking writes.
+    # Between two groups, where the cluster may not be taking writes. Faults that interrupt something come at once.
     BRIEF_WAIT = 3
     RESTARTS = 3
 
@@ -55,7 +55,7 @@ module Lab
       @server.stop_orchestrator if @outage.orchestrator == :down
       @outage.groups.each_with_index do |group, at|
         if @outage.primary_after?(at) then @workload.wait_for_rows(@outage.rows)
-        elsif at.positive? then let_clients_write
+        elsif at.positive? && !Outage::MOMENTS.include?(@outage.circumstance) then let_clients_write
         end
         @faults.strike(group)
       end

@@ -74,7 +74,7 @@ module Lab
     # Of two Primary components, the one that was made by hand.
     def stop(step)
       split = @outage.circumstance.to_s.start_with?('pc_bootstrap')
-      on(split ? [@outage.subject] : step.names, 'systemctl', 'stop', Settings::MARIADB_UNIT)
+      on(split ? [@outage.subject] : named(step), 'systemctl', 'stop', Settings::MARIADB_UNIT)
     end
 
     def restart(step)
