@@ -21,9 +21,18 @@ namespace {
 constexpr std::size_t kKept = 8;
 constexpr std::size_t kMaxMembers = 1024;
 
-// A server that loses its quorum and rejoins misses at least one view, so one step between views hides no break.
+// A minority is Primary after pc.bootstrap, which a script may run before the next poll sees the loss of quorum.
+bool is_minority(const Component& before, const Component& now) {
+  const auto stayed = std::count_if(before.members.begin(), before.members.end(), [&](const std::string& name) {
+    return std::binary_search(now.members.begin(), now.members.end(), name);
+  });
+  return 2 * stayed < std::ssize(before.members);
+}
+
+// A server that loses its quorum and rejoins misses at least one view, so one step between views hides no rejoin.
 bool stayed_primary(const ComponentRecord& last, const ComponentChange& change) {
   if (change.left_primary || change.invocation.empty() || last.invocation != change.invocation) return false;
+  if (is_minority(last.component, change.component)) return false;
   return !change.unobserved || last.component.view + 1 == change.component.view;
 }
 

@@ -30,7 +30,8 @@ class ComponentRecorderTest : public testing::Test {
     poll(status_);
   }
   void enters(std::int64_t view, std::int64_t from) {
-    tables_ = Component{status_.state_uuid.value_or(""), view, from, {"db1", "db2"}};
+    tables_ = Component{status_.state_uuid.value_or(""), view, from, members_};
+    status_.cluster_size = std::ssize(members_);
     status_.view = view;
     commits(from);
   }
@@ -54,7 +55,8 @@ class ComponentRecorderTest : public testing::Test {
   orchestrator::TemporaryDirectory directory_;
   std::string path_ = directory_.file("components.json");
   std::string invocation_ = "a";
-  Answer status_{.sql = Sql::ok, .cluster_status = "Primary", .cluster_size = 2, .state_uuid = "one"};
+  Answer status_{.sql = Sql::ok, .cluster_status = "Primary", .state_uuid = "one"};
+  std::vector<std::string> members_{"db1", "db2"};
   std::optional<Component> tables_;
   int reads_ = 0;
   std::unique_ptr<ComponentRecorder> recorder_ = std::make_unique<ComponentRecorder>(path_);
@@ -91,6 +93,23 @@ TEST_F(ComponentRecorderTest, ALossOfQuorumIsABreak) {
   loses_quorum();
   enters(4, 30);
   EXPECT_THAT(recorded(), ElementsAre("3: 10-20 since 10", "4: 30-30 since 30"));
+}
+
+TEST_F(ComponentRecorderTest, AMinorityHasHadABreakThatNoPollSaw) {
+  members_ = {"db1", "db2", "db3"};
+  enters(3, 10);
+  members_ = {"db3"};
+  enters(4, 30);
+  EXPECT_THAT(recorded(), ElementsAre("3: 10-10 since 10", "4: 30-30 since 30"));
+}
+
+TEST_F(ComponentRecorderTest, MembersThatStopOneByOneAreNoBreak) {
+  members_ = {"db1", "db2", "db3"};
+  for (const int view : {3, 4, 5}) {
+    enters(view, 10 * view);
+    members_.pop_back();
+  }
+  EXPECT_EQ(recorded().back(), "5: 50-50 since 30");
 }
 
 TEST_F(ComponentRecorderTest, AViewWithTheSameNumberAfterABreakIsAnotherComponent) {
