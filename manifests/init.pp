@@ -41,7 +41,7 @@ class galera (
   }
 
   # In the catalog itself: a run with a cached catalog must not fail because the server is down.
-  $programs = ['start-mariadbd', 'fit-datadir', 'find-mariadbd']
+  $programs = ['start-mariadbd', 'fit-datadir', 'mark-datadir', 'find-mariadbd']
   $programs.each |$program| {
     file { "${libexec_directory}/${program}":
       ensure  => file,
@@ -123,6 +123,7 @@ class galera (
     mode    => '0644',
     content => epp('galera/mariadb-dropin.conf.epp', {
         'fit_program'     => "${libexec_directory}/fit-datadir",
+        'mark_program'    => "${libexec_directory}/mark-datadir",
         'state_directory' => $state_directory,
         'mariadbd'        => $own_mariadbd,
         'shell'           => $shell,

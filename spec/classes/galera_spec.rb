@@ -22,7 +22,7 @@ RSpec.describe 'galera' do
   end
 
   it 'keeps what Galera knows of the others when mariadbd is stopped' do
-    is_expected.to contain_file(dropin).with_content(%r{^ExecStop=-/bin/cp .*gvwstate.dat .*/galera-last-view$})
+    is_expected.to contain_file(dropin).with_content(%r{^ExecStop=-/usr/local/lib/galera/mark-datadir stopping \$MAINPID$})
   end
 
   it 'lets a start take as long as a transfer of all data, or the others, need' do
@@ -33,9 +33,9 @@ RSpec.describe 'galera' do
     is_expected.to contain_file(dropin).with_content(/^EnvironmentFile=$/)
   end
 
-  it 'takes the position that the unit recovered, where it left it in a file' do
-    is_expected.to contain_file(dropin)
-      .with_content(%r{^EnvironmentFile=$\n^EnvironmentFile=-/run/mysqld/wsrep-start-position$})
+  # Some commands of the unit run as root, with the same environment.
+  it "reads no environment file, since the server's account can write some" do
+    is_expected.to contain_file(dropin).without_content(/^EnvironmentFile=./)
   end
 
   it 'puts the program there before the drop-in that names it' do

@@ -115,8 +115,8 @@ Puppet::Type.newtype(:galera_member) do
   end
 
   newparam(:full_transfer, boolean: true, parent: Puppet::Parameter::Boolean) do
-    desc 'Whether a full state transfer may replace the data of this node, because it has rows that the others never
-      got: with `restart => true`, and if the others reject the server because its position is higher than theirs.'
+    desc 'Whether a server that is started, or restarted, joins by a full state transfer, because it may have rows that
+      the others never got. The old data is first copied to `DATADIR.diverged-TIME`, if there is room.'
     defaultto false
   end
 

@@ -37,6 +37,12 @@ Puppet::Type.newtype(:galera_observe) do
     | `companions` | Galera's names of the members of the last primary component, this node first; or undef |
     | `snapshot` | SHA-256 of the snapshot installed by `db_snapshot_install`, or undef |
     | `transfer_interrupted` | whether a state transfer was interrupted |
+    | `needs_transfer` | whether the stopped server's data is complete, but may only join by a full state transfer: it died during DDL, or has rows that the others lack |
+    | `forced` | whether the stopped server's last Primary component was made with `pc.bootstrap` |
+    | `restored` | whether the data was restored with `mariadb-backup`, and has not been in a cluster since |
+    | `zero_seqno` | the seqno of a stopped server whose cluster ran with the zero state UUID; else undef |
+    | `components` | the last Primary components that the server was in, as `galera-watch` recorded them: an array of `Galera::Component` |
+    | `kept_copies` | the copies of the data directory that were made before a full state transfer |
     | `grant` | id of a grant whose token mariadbd has not consumed, or undef |
     | `config_file`, `wsrep_provider` | the parameters of these names, or the files of this node: an option file that the server reads, and the library of Galera's package |
     | `datadir` | the data directory that was checked |

@@ -36,7 +36,10 @@ module PuppetX
       # the service makes.
       RECOVERY_SOCKET = 'galera-recovery.sock'
 
-      Position = Struct.new(:uuid, :seqno)
+      Position = Struct.new(:uuid, :seqno) do
+        # What InnoDB recovers to if its cluster ran with the zero UUID. The position itself is unknown then.
+        attr_accessor :zero_seqno
+      end
 
       attr_reader :path
 
@@ -119,6 +122,11 @@ module PuppetX
         change_grastate(/^uuid:.*$/ => "uuid:    #{NULL_UUID}", /^seqno:.*$/ => 'seqno:   -1')
       end
 
+      # Galera then takes the position from the server's arguments, and without one it requests a full state transfer.
+      def forget_seqno
+        change_grastate(/^seqno:.*$/ => 'seqno:   -1')
+      end
+
       # Data that was in no cluster is that with which the one of +uuid+ began.
       def begin_history(uuid, owner)
         create_grastate(uuid, 0, owner)
@@ -150,7 +158,7 @@ module PuppetX
         found = RECOVERED.match(result.err) || RECOVERED.match(result.out)
         if result.ok? && found
           yield found[:whole] if block_given?
-          return position(found[:uuid], found[:seqno])
+          return recovered_position(found[:uuid], found[:seqno])
         end
 
         Puppet.warning("#{path}: the Galera position could not be recovered: #{result.complaint.lines.last(3).join}")
@@ -217,6 +225,10 @@ module PuppetX
 
       def create_grastate(uuid, seqno, owner)
         Durable.write(File.join(path, GRASTATE), format(NEW_GRASTATE, uuid, seqno), mode: 0o660, owner: owner)
+      end
+
+      def recovered_position(uuid, seqno)
+        position(uuid, seqno).tap { |found| found.zero_seqno = seqno.to_i if uuid == NULL_UUID && seqno.to_i >= 0 }
       end
 
       def position(uuid, seqno)

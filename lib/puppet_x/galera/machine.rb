@@ -26,6 +26,10 @@ module PuppetX
                              "#{resource[:datadir]}: give galera::host the right one, as 'datadir' in its parameters"
       end
 
+      def marks
+        DataMarks.new(datadir)
+      end
+
       def same_place?(one, other)
         File.expand_path(one) == File.expand_path(other) || File.identical?(one, other)
       end

@@ -1,8 +1,11 @@
 # frozen_string_literal: true
 
 require_relative 'command'
+require_relative 'components'
 require_relative 'coordinator_log'
+require_relative 'data_marks'
 require_relative 'datadir'
+require_relative 'kept_copies'
 require_relative 'member_state'
 require_relative 'server'
 require_relative 'server_program'
@@ -18,11 +21,13 @@ module PuppetX
         File.read(BOOT_ID).strip
       end
 
-      def initialize(unit:, datadir:, state:, server: Server.new)
+      def initialize(unit:, datadir:, state:, server: Server.new, components: Components.new)
         @unit = unit
         @datadir = datadir
         @state = state
         @server = server
+        @components = components
+        @marks = DataMarks.new(datadir)
       end
 
       # A Hash that is JSON as it stands; the keys are documented with the type galera_observe.
@@ -31,7 +36,8 @@ module PuppetX
         found = @datadir.user_schemas
         user_data = !found.empty?
         snapshot = installed_snapshot(user_data)
-        unit_facts(look).merge(alive?(look) ? from_server(look) : from_files(look, user_data, snapshot))
+        facts = alive?(look) ? from_server(look) : from_files(look, user_data, snapshot)
+        unit_facts(look).merge(facts, origin(look, facts))
                         .merge('safe_to_bootstrap' => @datadir.safe_to_bootstrap?, 'user_data' => user_data,
                                'data_found' => found, 'snapshot' => snapshot,
                                'held' => @state.held? && look.given_up.nil?, 'grant' => @state.token,
@@ -39,13 +45,23 @@ module PuppetX
                                'data_incarnation' => @datadir.incarnation,
                                'last_view' => @datadir.last_view, 'companions' => @datadir.companions,
                                'installed' => installed?,
-                               'transfer_interrupted' => interrupted?(look, user_data, snapshot))
+                               'transfer_interrupted' => interrupted?(look, user_data, snapshot) || zero_uuid?(facts))
       end
 
       private
 
       def unit_facts(look)
         { 'running' => alive?(look), 'unit_state' => look.active_state, 'invocation' => look.invocation }
+      end
+
+      # Where the data comes from. The marks describe a stopped server: a running one may be in the middle of DDL.
+      def origin(look, facts)
+        stopped = !alive?(look)
+        cut_off = stopped || %w[non-Primary Disconnected].include?(facts['cluster_status'])
+        { 'components' => @components.of(facts['state_uuid'], up_to: (facts['seqno'] if stopped)),
+          'kept_copies' => KeptCopies.new(@datadir).paths,
+          'needs_transfer' => stopped && @marks.needs_transfer?, 'forced' => cut_off && @marks.forced?,
+          'restored' => stopped && @marks.restored? }
       end
 
       # One that starts may run at any moment: nothing is read of its files meanwhile.
@@ -61,7 +77,8 @@ module PuppetX
           'cluster_status' => status.cluster_status, 'local_state' => status.local_state,
           'cluster_size' => status.cluster_size, 'state_uuid' => uuid, 'seqno' => status.seqno || -1,
           'own_seqno' => seqno_at_start(look, uuid), 'replication' => status.replication,
-          'cluster_name' => status.cluster_name, 'started_by' => status.started_by, 'sql_reason' => status.reason }
+          'cluster_name' => status.cluster_name, 'started_by' => status.started_by, 'sql_reason' => status.reason,
+          'zero_seqno' => nil }
       end
 
       # Of another history it had nothing of this one.
@@ -77,7 +94,8 @@ module PuppetX
         { 'sql' => 'none', 'cluster_status' => nil, 'local_state' => nil, 'cluster_size' => nil,
           'state_uuid' => position.uuid, 'seqno' => position.seqno,
           'own_seqno' => (position.seqno unless position.uuid && position.seqno.negative?),
-          'replication' => nil, 'cluster_name' => nil, 'started_by' => nil, 'sql_reason' => nil }
+          'replication' => nil, 'cluster_name' => nil, 'started_by' => nil, 'sql_reason' => nil,
+          'zero_seqno' => position.zero_seqno }
       end
 
       # What was written down at a clean stop, else what InnoDB recovers to. There is nothing to recover on a disk
@@ -94,6 +112,7 @@ module PuppetX
       def worth_recovering?(user_data, snapshot)
         return false if !installed? || !@datadir.initialised? || @datadir.transfer_files?
 
+        return true if @marks.interrupted_ddl? || @marks.restored?
         return user_data || !@datadir.recorded_position.uuid.nil? if @datadir.grastate
 
         user_data && (snapshot.nil? || !@datadir.incarnation.nil?)
@@ -105,13 +124,18 @@ module PuppetX
         return true if @datadir.transfer_files?
 
         state = @datadir.grastate
-        return false if @state.new_history
+        return false if @state.new_history || @marks.interrupted_ddl?
 
-        !state.nil? && state['uuid'] == Datadir::NULL_UUID && user_data && snapshot.nil?
+        !state.nil? && state['uuid'] == Datadir::NULL_UUID && user_data && (snapshot.nil? || !@datadir.incarnation.nil?)
+      end
+
+      # Data of a cluster that ran with the zero UUID may be replaced in the same way, and only an operator starts with it.
+      def zero_uuid?(facts)
+        !facts['zero_seqno'].nil? && !@state.new_history
       end
 
       def installed_snapshot(user_data)
-        about = @state.snapshot
+        about = @state.snapshot unless @marks.restored?
         about && (user_data || @datadir.witness?(about['sha256'])) ? about['sha256'] : nil
       end
 

@@ -46,10 +46,6 @@ module PuppetX
         reason.to_s.match?(NOBODY_REACHED)
       end
 
-      def self.ahead_of_group?(reason)
-        reason.to_s.match?(AHEAD_OF_GROUP)
-      end
-
       Outcome = Struct.new(:status, :failed, :reason, :look, keyword_init: true) do
         def synced?
           status.synced?

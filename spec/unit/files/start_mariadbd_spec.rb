@@ -147,6 +147,53 @@ RSpec.describe 'start-mariadbd' do
     end
   end
 
+  describe 'with the zero UUID in grastate.dat' do
+    let(:uuid) { 'e3c2ec68-e68e-11f1-bda3-a7f5841afcbc' }
+    let(:zero) { '00000000-0000-0000-0000-000000000000' }
+    let(:full_transfer) { "mariadbd --wsrep_start_position=#{zero}:-1\n" }
+
+    before do
+      grastate(zero)
+      File.write(path('gvwstate.dat'), "bootstrap: 0\nmember: a 0\n")
+      program('recovery', "echo --wsrep_start_position=#{uuid}:41,0-1-3")
+    end
+
+    it 'does not let Galera restore the last component, and keeps the record of it' do
+      expect(start.first).to eq(full_transfer)
+      expect([File.exist?(path('gvwstate.dat')), File.read(path('galera-last-view'))]).to match([false, /member: a/])
+      expect(File.read(path('grastate.dat'))).to include(zero)
+    end
+
+    it 'restores the UUID after interrupted DDL, and requests a full transfer at each start until one succeeds' do
+      File.write(path('galera-ready'), '')
+      expect([start.first, start.first]).to eq([full_transfer, full_transfer])
+      expect(File.read(path('grastate.dat'))).to include("uuid:    #{uuid}\nseqno:   -1")
+      expect(File.exist?(path('galera-ready'))).to be false
+    end
+
+    it 'does not restore the UUID of data that Galera has found inconsistent' do
+      File.write(path('galera-ready'), '')
+      File.unlink(path('gvwstate.dat'))
+      start
+      expect(File.read(path('grastate.dat'))).to include(zero)
+    end
+  end
+
+  it 'bootstraps with the position of interrupted DDL, and without the cache from which others would get an IST' do
+    FileUtils.touch([path('galera-needs-transfer'), path('galera.cache')])
+    token('boot-1', 'g1')
+    expect(start.first).to eq("mariadbd --wsrep-new-cluster --wsrep_start_position=U:7\n")
+    expect(File.exist?(path('galera.cache'))).to be false
+  end
+
+  %w[gvwstate.dat galera-last-view].each do |file|
+    it "S27 does not start a member whose #{file} shows pc.bootstrap" do
+      File.write(path(file), "view_id: 3 a 5\nbootstrap: 1\nmember: a 0\n")
+      out, err, status = start
+      expect([out, status.exitstatus, err]).to match(['', 1, /pc\.bootstrap.*puppet agent -t/])
+    end
+  end
+
   it 'finds the cache where the provider is told to have it' do
     FileUtils.mkdir_p(path('elsewhere'))
     File.write(path('elsewhere/own.cache'), 'x')

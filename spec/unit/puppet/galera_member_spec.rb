@@ -63,48 +63,60 @@ RSpec.describe 'The type galera_member' do
 
   describe 'with rows that the others never got' do
     let(:uuid) { 'e3c2ec68-e68e-11f1-bda3-a7f5841afcbc' }
+    let(:datadir) { PuppetX::Galera::Datadir.new(directory) }
+    let(:marks) { PuppetX::Galera::DataMarks.new(datadir) }
+    let(:copies) { instance_double(PuppetX::Galera::KeptCopies, make: '/data.diverged-1') }
+    let(:components) { instance_double(PuppetX::Galera::Components, forget: true) }
     let(:starts) { [] }
 
     before do
       File.write(File.join(directory, 'grastate.dat'), "uuid: #{uuid}\nseqno: 112\nsafe_to_bootstrap: 0\n")
+      File.write(File.join(directory, 'galera-last-view'), "bootstrap: 1\n")
+      allow(PuppetX::Galera::KeptCopies).to receive(:new).and_return(copies)
+      allow(PuppetX::Galera::Components).to receive(:new).and_return(components)
       allow(unit).to receive(:stop) { allow(unit).to receive(:look).and_return(look('inactive')) }
       allow(unit).to receive(:start) do
-        starts << PuppetX::Galera::Datadir.new(directory).recorded_position.uuid
-        refused = starts.last && journal.any?
-        allow(unit).to receive(:look).and_return(refused ? look('failed') : look('active', running: true))
+        starts << [datadir.recorded_position.uuid, datadir.recorded_position.seqno, marks.needs_transfer?, marks.forced?]
+        allow(unit).to receive(:look).and_return(look('active', running: true))
       end
-      allow(unit).to receive(:journal).and_return(journal)
       allow(server).to receive(:status).and_return(synced)
     end
 
-    let(:journal) { [] }
-
-    it 'gives up its data in its turn, in sight of the others' do
+    it 'restarts for a full transfer only if another member has the data' do
       state.release
       allow(unit).to receive(:look).and_return(look('active', running: true))
       expect(apply(resource(:galera_member, restart: true, full_transfer: true)).changed).to be false
       allow(server).to receive(:status).and_return(synced.dup.tap { |status| status.with_data = 2 })
       apply(resource(:galera_member, restart: true, full_transfer: true))
-      expect(starts).to eq([nil])
+      expect(starts).to eq([[uuid, -1, true, false]])
     end
 
-    it 'keeps it until it has seen others' do
+    it 'never joins incrementally, and keeps its state UUID until Galera has found a donor' do
       apply(resource(:galera_member, full_transfer: true))
-      expect(starts).to eq([uuid])
+      expect(starts).to eq([[uuid, -1, true, false]])
+      expect(components).to have_received(:forget)
     end
 
-    context 'when they refuse it' do
-      let(:journal) { ['[ERROR] WSREP: Reversing history: 65 -> 8, this member has applied 57 more events'] }
-
-      it 'gives it up then' do
-        expect(apply(resource(:galera_member, full_transfer: true)).failed).to be_falsey
-        expect(starts).to eq([uuid, nil])
+    it 'copies its data once, however often it tries' do
+      2.times do
+        apply(resource(:galera_member, full_transfer: true))
+        unit.stop(patience: 0)
       end
+      expect(starts.length).to eq(2)
+      expect(copies).to have_received(:make).once
+    end
 
-      it 'fails where that was not said' do
-        expect(apply(resource(:galera_member)).failed).to be true
-        expect(starts).to eq([uuid])
-      end
+    it 'joins without a copy where there is no room, and warns' do
+      allow(copies).to receive(:make).and_raise(PuppetX::Galera::KeptCopies::NotKept, 'no room')
+      allow(Puppet).to receive(:warning)
+      expect(Puppet).to receive(:warning).with(/its old data is not kept: no room/)
+      apply(resource(:galera_member, full_transfer: true))
+      expect(starts.length).to eq(1)
+    end
+
+    it 'keeps its position unless the plan requests a full transfer' do
+      apply(resource(:galera_member))
+      expect(starts).to eq([[uuid, 112, false, false]])
     end
   end
 

@@ -112,6 +112,8 @@ Puppet::Type.type(:galera_bootstrap).provide(:mariadb) do
   def start
     warn_of_downgrade
     @restarted = unit.look.running?
+    marks.note_interrupted_ddl
+    marks.clear_forced
     begin_new_history if resource.new_history?
     @beginning = PuppetX::Galera::Snapshot::Beginning.new(datadir: datadir, state: state).digest
     datadir.allow_bootstrap(resource[:state_uuid])

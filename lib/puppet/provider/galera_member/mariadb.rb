@@ -30,7 +30,6 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
     @started = !unit.look.running?
     prepare if @started
     start
-    start_with_all if PuppetX::Galera::StartWatch.ahead_of_group?(@outcome.reason)
     report_failure if @outcome.failed && !nobody_reached?
   end
 
@@ -100,7 +99,8 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
     state.new_history = nil
     enter_history if resource[:history] && resource[:beginning]
     datadir.forget_cache if @outcome.status.disconnected?
-    take_all if @outcome.status.synced?
+    require_full_transfer if resource.full_transfer?
+    marks.clear_forced
     Kernel.sleep(resource[:delay])
   end
 
@@ -111,19 +111,19 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
     @outcome = watch.wait(resource[:watch], before: unit.look)
   end
 
-  # Data is given up only when others were seen that are Primary: until then it may be what is needed.
-  def take_all
-    return false unless resource.full_transfer?
-
-    datadir.forget_history
-    Puppet.notice("#{resource.ref}: all data is replaced by that of the cluster, which was started without it")
-    true
+  # Nothing is replaced before Galera has found a donor: until then the data may be what the cluster needs.
+  def require_full_transfer
+    keep_copy unless marks.diverged? || datadir.transfer_files?
+    datadir.forget_seqno
+    marks.note_diverged
+    PuppetX::Galera::Components.new.forget
   end
 
-  # Those whom it tried to join refused it: they live, and have less.
-  def start_with_all
-    unit.stop(patience: resource[:watch])
-    start if take_all
+  def keep_copy
+    what = "#{resource.ref}: this member may have rows that the others lack, so it joins by a full state transfer"
+    Puppet.notice("#{what}; its old data is kept in #{PuppetX::Galera::KeptCopies.new(datadir).make}")
+  rescue PuppetX::Galera::KeptCopies::NotKept => e
+    Puppet.warning("#{what}; its old data is not kept: #{e.message}")
   end
 
   # Where the data is still that with which the cluster began, the others need to send only what came later. While it is

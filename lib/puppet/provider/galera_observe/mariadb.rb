@@ -65,6 +65,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
     complaint = PuppetX::Galera::RunningSettings.new(server).complaint
     Puppet.warning("#{unit.name}: #{complaint}") if complaint
     seen['held'] = false if state.release
+    marks.note_ready
     return if seen['data_incarnation'] == seen['incarnation']
 
     datadir.leave_incarnation(seen['incarnation'])

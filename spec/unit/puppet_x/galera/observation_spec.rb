@@ -44,7 +44,7 @@ RSpec.describe PuppetX::Galera::Observation do
     keys = %w[installed running unit_state invocation held sql cluster_status local_state cluster_size state_uuid seqno
               own_seqno replication cluster_name started_by safe_to_bootstrap user_data snapshot transfer_interrupted
               grant boot_id incarnation data_incarnation last_view companions data_found
-              sql_reason]
+              sql_reason zero_seqno components kept_copies needs_transfer forced restored]
     result = observation.to_h
     expect(result.keys).to match_array(keys)
     expect(JSON.parse(JSON.generate(result))).to eq(result)
@@ -129,6 +129,57 @@ RSpec.describe PuppetX::Galera::Observation do
     file('mysql/shop/item.ibd')
     allow(datadir).to receive(:recover_position).and_return(nil)
     expect(seen('transfer_interrupted')).to eq([true])
+  end
+
+  describe 'the zero UUID in grastate.dat' do
+    before do
+      grastate(null, -1)
+      %w[shop/item.ibd galera-ready gvwstate.dat].each { |name| file("mysql/#{name}") }
+      allow(datadir).to receive(:recover_position).and_return(PuppetX::Galera::Datadir::Position.new(uuid, 41))
+    end
+
+    it 'is interrupted DDL if the server was ready and crashed' do
+      expect(seen('state_uuid', 'seqno', 'transfer_interrupted', 'needs_transfer')).to eq([uuid, 41, false, true])
+    end
+
+    { 'galera-ready' => 'never became ready', 'gvwstate.dat' => 'left the cluster' }.each do |name, what|
+      it "is incomplete data if the server #{what}, also where the cluster began with a snapshot" do
+        File.unlink(File.join(datadir.path, name))
+        state.snapshot = { 'sha256' => 'abc' }
+        file('mysql/galera-incarnation', 'x')
+        expect(seen('transfer_interrupted', 'needs_transfer')).to eq([true, false])
+      end
+    end
+
+    it 'is that of the whole cluster if InnoDB has it, too' do
+      result = PuppetX::Galera::Command::Result.new(status: 0, out: '', err: "WSREP: Recovered position: #{null}:9")
+      allow(server).to receive(:command).and_return(instance_double(PuppetX::Galera::ServerCommand, run: result))
+      allow(datadir).to receive(:recover_position).and_call_original
+      expect(seen('state_uuid', 'zero_seqno', 'transfer_interrupted')).to eq([nil, 9, true])
+    end
+  end
+
+  %w[xtrabackup_info mariadb_backup_info].each do |name|
+    it "knows a restored backup by #{name}, and does not take it for the snapshot" do
+      state.snapshot = { 'sha256' => 'abc' }
+      ['shop/item.ibd', name].each { |one| file("mysql/#{one}") }
+      allow(datadir).to receive(:recover_position).and_return(PuppetX::Galera::Datadir::Position.new(uuid, 3))
+      expect(seen('restored', 'snapshot', 'seqno')).to eq([true, nil, 3])
+      grastate(uuid, 3) # written by hand
+      expect(seen('restored')).to eq([true])
+      file('mysql/gvwstate.dat') # as after a state transfer
+      expect(seen('restored')).to eq([false])
+    end
+  end
+
+  it 'reports a component that was made with pc.bootstrap, unless the server is still Primary in it' do
+    file('mysql/gvwstate.dat', "bootstrap: 1\n")
+    expect(seen('forced')).to eq([true])
+    allow(look).to receive(:running?).and_return(true)
+    { 'Primary' => false, nil => false, 'non-Primary' => true }.each do |status, forced|
+      allow(server).to receive(:status).and_return(PuppetX::Galera::Server::Status.new(cluster_status: status))
+      expect(seen('forced')).to eq([forced])
+    end
   end
 
   it 'does not claim a snapshot whose data directory was made anew' do

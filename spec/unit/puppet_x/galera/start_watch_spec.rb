@@ -77,7 +77,6 @@ RSpec.describe PuppetX::Galera::StartWatch do
       allow(log).to receive(:lines).and_return(['[ERROR] WSREP: Reversing history: 935 -> 934', '[ERROR] Aborting'])
       reason = watch.wait(60, before: starting).reason
       expect(reason).to include('start-mariadbd: a grant', 'Reversing history', 'Aborting')
-      expect(described_class.ahead_of_group?(reason)).to be true
     end
 
     it 'forgets there, too, what it forgave' do

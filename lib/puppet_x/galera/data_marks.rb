@@ -1,0 +1,98 @@
+# frozen_string_literal: true
+
+require_relative 'datadir'
+require_relative 'durable'
+
+module PuppetX
+  module Galera
+    # What Galera's files in a data directory mean, together with two files of this module:
+    #
+    #   galera-ready           the server became ready with this data, and has not been started since
+    #   galera-needs-transfer  the data is complete, but may only join by a full state transfer; holds the reason
+    #
+    # docs/recovery.md lists the states. files/start-mariadbd and files/mark-datadir use the same rules.
+    class DataMarks
+      READY = 'galera-ready'
+      NEEDS_TRANSFER = 'galera-needs-transfer'
+      VIEWS = [Datadir::VIEW, Datadir::KEPT_VIEW].freeze
+      FORCED = /^bootstrap: *1$/.freeze
+      # mariadb-backup copies one of these back with the data.
+      BACKUP_INFO = %w[xtrabackup_info mariadb_backup_info].freeze
+
+      def initialize(datadir)
+        @datadir = datadir
+      end
+
+      # For a server that was started before its unit called mark-datadir.
+      def note_ready
+        write(READY, '') unless exist?(READY)
+      end
+
+      # Galera writes the zero UUID during DDL, during a state transfer, and when it finds the data inconsistent. A
+      # transfer happens before the server is ready, and an inconsistent server leaves the cluster, which removes
+      # gvwstate.dat.
+      def interrupted_ddl?
+        zero_uuid? && exist?(READY) && exist?(Datadir::VIEW) && !@datadir.transfer_files?
+      end
+
+      def needs_transfer?
+        exist?(NEEDS_TRANSFER) || interrupted_ddl?
+      end
+
+      def diverged?
+        read(NEEDS_TRANSFER) == "diverged\n"
+      end
+
+      # The state UUID stays until Galera itself requests the transfer. If no donor is found, the data still counts.
+      def note_diverged
+        write(NEEDS_TRANSFER, "diverged\n")
+      end
+
+      # Before grastate.dat gets its UUID back, which would hide the interruption.
+      def note_interrupted_ddl
+        write(NEEDS_TRANSFER, "ddl\n") if interrupted_ddl? && !exist?(NEEDS_TRANSFER)
+      end
+
+      # Whether the last Primary component was made with pc.bootstrap. start-mariadbd does not start such a member.
+      def forced?
+        VIEWS.filter_map { |name| read(name) }.first.to_s.match?(FORCED)
+      end
+
+      # The cluster's plan has decided how this member starts.
+      def clear_forced
+        VIEWS.each do |name|
+          text = read(name)
+          write(name, text.sub(FORCED, 'bootstrap: 0')) if text&.match?(FORCED)
+        end
+      end
+
+      # Whether mariadb-backup has copied this back, and no server has had it in a cluster since. A grastate.dat proves
+      # nothing: MariaDB's manual has the operator write one.
+      def restored?
+        traces = [READY, Datadir::INCARNATION, Datadir::WITNESS, *VIEWS]
+        BACKUP_INFO.any? { |name| exist?(name) } && traces.none? { |name| exist?(name) } && !zero_uuid? &&
+          !@datadir.transfer_files?
+      end
+
+      private
+
+      def zero_uuid?
+        (@datadir.grastate || {})['uuid'] == Datadir::NULL_UUID
+      end
+
+      def exist?(name)
+        File.exist?(File.join(@datadir.path, name))
+      end
+
+      def read(name)
+        File.open(File.join(@datadir.path, name), File::RDONLY | File::NOFOLLOW, binmode: true, &:read)
+      rescue Errno::ENOENT, Errno::ENOTDIR
+        nil
+      end
+
+      def write(name, content)
+        Durable.write(File.join(@datadir.path, name), content, mode: 0o660, owner: File.stat(@datadir.path))
+      end
+    end
+  end
+end

@@ -1,0 +1,57 @@
+# frozen_string_literal: true
+
+require 'etc'
+require 'fileutils'
+require 'open3'
+require 'tmpdir'
+
+# The real program. A process that waits in the data directory stands for the server.
+RSpec.describe 'mark-datadir' do
+  around do |example|
+    Dir.mktmpdir do |directory|
+      @directory = directory
+      FileUtils.chmod(0o755, directory)
+      FileUtils.mkdir(path('data'))
+      FileUtils.cp(File.expand_path('../../../files/mark-datadir', __dir__), directory, preserve: true)
+      IO.popen('cat', 'w', chdir: path('data')) do |server|
+        @pid = server.pid.to_s
+        example.run
+      end
+    end
+  end
+
+  def path(name)
+    File.join(@directory, name)
+  end
+
+  def mark(*arguments)
+    output, status = Open3.capture2e(path('mark-datadir'), *arguments, chdir: path('data'))
+    expect([output, status.exitstatus]).to eq(['', 0])
+    Dir.children(path('data')).sort
+  end
+
+  it 'records that a member is ready and needs no transfer' do
+    FileUtils.touch([path('data/grastate.dat'), path('data/galera-needs-transfer')])
+    expect(mark('ready', @pid)).to eq(%w[galera-ready grastate.dat])
+  end
+
+  it 'leaves a server without Galera alone' do
+    expect([mark('ready', @pid), mark('stopping', @pid)]).to eq([[], []])
+  end
+
+  it 'keeps the last component at a stop, and does nothing after a crash' do
+    File.write(path('data/gvwstate.dat'), 'view')
+    expect(mark('stopping')).to eq(%w[gvwstate.dat])
+    mark('stopping', @pid)
+    expect(File.read(path('data/galera-last-view'))).to eq('view')
+  end
+
+  it "never writes as root through a link of the server's account", if: Process.uid.zero? do
+    File.write(path('of-root'), 'untouched')
+    File.write(path('data/gvwstate.dat'), 'view')
+    File.symlink(path('of-root'), path('data/galera-last-view.new'))
+    FileUtils.chown(Etc.getpwnam('nobody').uid, nil, path('data'))
+    mark('stopping', @pid)
+    expect([File.read(path('of-root')), File.read(path('data/galera-last-view'))]).to eq(%w[untouched view])
+  end
+end
