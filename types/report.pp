@@ -13,7 +13,8 @@
 # `companions`: Galera's names of the members of its last primary component, its own first.
 # `own_seqno`: the position up to which its rows did not come from the other members; -1 after a full state transfer.
 # `invocation`: the systemd invocation of its server. `shared`: what it was told about a start that it missed.
-# `has_own_rows`: whether the others may lack some of its rows.
+# `has_own_rows`: whether the others may lack some of its rows. `needs_transfer`, `forced`, `restored`, `zero_seqno`,
+# `components`, `kept_copies`: see `galera_observe`.
 type Galera::Report = Struct[{
   round                      => Optional[Integer],
   boot_id                    => String[1],
@@ -43,4 +44,10 @@ type Galera::Report = Struct[{
   Optional[invocation]       => Optional[String],
   Optional[shared]           => Optional[Galera::Shared],
   Optional[has_own_rows]     => Optional[Boolean],
+  Optional[needs_transfer]   => Optional[Boolean],
+  Optional[forced]           => Optional[Boolean],
+  Optional[restored]         => Optional[Boolean],
+  Optional[zero_seqno]       => Optional[Integer],
+  Optional[components]       => Optional[Array[Galera::Component]],
+  Optional[kept_copies]      => Optional[Array[String]],
 }]

@@ -159,9 +159,9 @@ Puppet::Face.define(:galera, '0.1.0') do
     arguments '<cluster> <member>'
     description <<-TEXT
       Shows what would happen and what would be lost; with --yes does it. For a cluster that waits for data that never
-      comes back (it starts by itself otherwise), or that is to begin with the data of a server in service. Members must
-      be held, or excluded. The cluster gets a new state UUID: a member that comes back later with the old data does not
-      join over it.
+      comes back (it starts by itself otherwise), that is to start from a restored backup, or that is to begin with the data
+      of a server in service. The decision takes effect when all members have stopped and reported, or are excluded. The
+      cluster gets a new state UUID: a member that comes back later with the old data does not join over it.
     TEXT
     returns "A hash: 'cluster', 'member', 'done', 'by', 'said', 'waits_for', 'to_do_it'."
     examples <<-TEXT
@@ -183,6 +183,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     when_invoked do |cluster, member, options|
       api = PuppetX::Plan::Operator.at(options[:orchestrator])
       word = PuppetX::Galera::OperatorWord.new(api, cluster, member)
+      word.refuse_while_primary
       command = "puppet galera bootstrap #{cluster} #{member} --yes"
       word.say('accepted_losses', command, done: options.key?(:yes) || options.key?(:accept_data_loss))
     end

@@ -6,6 +6,8 @@ plan_test(engine PARTS 4
           addresses_test.cc
           changes_test.cc
           choices_test.cc
+          divergence_test.cc
+          early_choice_test.cc
           later_version_test.cc
           leaving_test.cc
           overview_test.cc

@@ -214,10 +214,11 @@ TEST_F(AcceptedLoss, S8_IsNotThatOfWhoComesBackMeanwhile) {
   EXPECT_THAT(bootstrapping(), ElementsAre("db3"));
 }
 
-TEST_F(RightToStart, ALossIsNotAcceptedWhileSomebodyMayRun) {
+TEST_F(RightToStart, AnAcceptedLossStartsNothingWhileSomebodyMayRun) {
   comes_back("db1", kOne, 99);
   apply_all();
-  EXPECT_THAT(say("accepted_losses", "db1"), HasSubstr("refused"));
+  EXPECT_THAT(say("accepted_losses", "db1"), HasSubstr("once all members have stopped and reported"));
+  apply_all();
   EXPECT_THAT(bootstrapping(), IsEmpty());
   comes_back("db2", kOne, 98);
   looks("db3", kOne, 97);
