@@ -83,7 +83,8 @@ std::optional<Fault> Calm::look(const WorldState& from) {
   if (told_) return std::nullopt;
   WorldState state = from;
   const Bounds& all = world_.bounds();
-  everything_is_there_ = from.left.disks == all.disks && from.left.exclusions == all.exclusions;
+  everything_is_there_ = from.left.disks == all.disks && from.left.exclusions == all.exclusions &&
+                         from.left.splits == all.splits && from.left.restores == all.restores;
   gone_ = 0;
   if (auto fault = go(state)) return fault;
   for (std::size_t i = 0; i < from.servers.size(); ++i) {

@@ -162,3 +162,33 @@
   file: plans/host/looks.plan
   text: "!$data.running or $data.without_primary >= $patience,"
   instead: "!$data.running,"
+
+- mistake: interrupted DDL is taken for an interrupted transfer
+  world: members=2 outages=0 ddls=1 rows=0 formed=1 runs=1 surprises=0
+  file: plans/cluster/evidence.plan
+  text: "$report.transfer_interrupted == true"
+  instead: "$report.transfer_interrupted == true or $report.needs_transfer"
+
+- mistake: a member that died during DDL starts the cluster although another one has the same position
+  world: members=2 outages=0 ddls=1 rows=0 formed=1 runs=1 surprises=0
+  file: plans/cluster/grants.plan
+  text: "best_of(with_newest_data())"
+  instead: "with_newest_data()"
+
+- mistake: a member that was made Primary by hand joins incrementally
+  world: members=3 outages=0 splits=1 rows=0 formed=1 runs=1 surprises=0
+  file: plans/cluster/divergence.plan
+  text: "$node.report.forced and somebody_is_synced()"
+  instead: "false"
+
+- mistake: an operator's choice is refused until all members have reported
+  world: members=2 outages=0 restores=1 rows=1 formed=1 runs=1 surprises=0
+  file: plans/cluster/operator.plan
+  text: "$waits = $was_born and why_not_all_stopped()"
+  instead: "$waits = false"
+
+- mistake: a restored backup counts like any other data
+  world: members=2 outages=0 restores=1 rows=1 formed=1 runs=1 surprises=0
+  file: plans/cluster/outage.plan
+  text: "} elsif !restored_members().empty {"
+  instead: "} elsif false {"

@@ -126,6 +126,9 @@ Value Servers::observe(std::size_t i, Name run) {
   data.set("user_data", Value::boolean(one.installed));
   data.set("snapshot", one.installed ? Value::string("sha256-of-the-snapshot") : Value::undef());
   data.set("transfer_interrupted", Value::boolean(false));
+  data.set("needs_transfer", Value::boolean(!runs && one.gives_up_all));
+  data.set("forced", Value::boolean(one.forced));
+  data.set("restored", Value::boolean(one.restored));
   data.set("held", Value::boolean(!one.released));
   data.set("boot_id", Value::string(one.boot.text(Thing::boot)));
   data.set("run", Value::string(run.text(Thing::run)));
@@ -183,9 +186,11 @@ void Servers::be_born(std::size_t i, bool new_history) {
     if (one.other_rows && others_have_theirs && !new_history) wrong("rows are lost that all but this member have");
     acknowledged_ = one.seqno;
     for (Server& other : all_) other.other_rows = other.other_rows || (other.history == one.history && other.seqno > one.seqno);
+    for (Server& other : all_) other.other_rows = other.other_rows || (one.in_ddl && !other.gives_up_all && other.history == one.history && other.seqno == one.seqno);
     one.other_rows = false;
     if (new_history) one.history = ++births_;
   }
+  one.gives_up_all = one.in_ddl = one.forced = one.restored = one.wanted = false;
   enter(i, only(i));
 }
 
@@ -202,6 +207,7 @@ Servers::Result Servers::join(std::size_t i, bool restart, bool full_transfer, N
   const bool starts = one.phase == Server::Phase::stopped;
   if (starts) {
     one.gives_up_all = one.gives_up_all || full_transfer;
+    one.forced = false;
     begin(i, node);
     if (reaches(i) || one.last_view != 0) take_data(i);
   }
@@ -227,6 +233,7 @@ void Servers::begin(std::size_t i, Name node) {
   Server& one = all_[i];
   one.phase = Server::Phase::starting;
   one.own_seqno = one.gives_up_all ? std::int8_t{-1} : one.seqno;
+  if (one.gives_up_all) one.last_view = 0;
   if (one.last_view == 0) one.node = node;
 }
 
@@ -252,9 +259,10 @@ void Servers::take_data(std::size_t i) {
   const Server& donor = all_.at(static_cast<std::size_t>(std::countr_zero(component())));
   if (one.history == donor.history && one.seqno > acknowledged_) one.gives_up_all = true;      // Galera does not let it in otherwise
   if (one.history != 0 && one.history != donor.history && !one.given_up && (given_up_ >> one.history & 1U) == 0) wrong("data of another history is replaced");
+  if (one.wanted) wrong("a restored backup is overwritten");
   if (one.gives_up_all || one.history != donor.history) {
     one.own_seqno = -1;
-    one.other_rows = one.gives_up_all = false;
+    one.other_rows = one.gives_up_all = one.in_ddl = false;
   }
   one.history = donor.history;
   one.started_by = donor.started_by;
@@ -350,13 +358,39 @@ void Servers::lose_disk(std::size_t i, Name disk) {
   if (!missed && component() == 0) acknowledged_ = std::min(acknowledged_, std::max(std::int8_t{0}, newest(0xff)));
 }
 
+void Servers::begin_ddl(Members whom) {
+  for (std::size_t i = 0; i < size_; ++i) {
+    if (!has(whom, i)) continue;
+    all_[i].seqno = acknowledged_;                   // DDL waits for all earlier transactions
+    all_[i].in_ddl = all_[i].gives_up_all = true;
+  }
+}
+
+void Servers::force_primary(std::size_t i) {
+  Server& one = all_[i];
+  one.forced = one.other_rows = true;
+  one.last_view = only(i);
+  one.companions = {one.node};
+}
+
+void Servers::restore(std::size_t i, bool with_traces) {
+  for (std::size_t other = 0; other < size_; ++other) stop(other);
+  Server& one = all_[i];
+  one.seqno = 0;
+  one.wanted = true;
+  one.restored = with_traces;
+  if (!with_traces) return;
+  one.synced_as = {};
+  one.companions = {};
+}
+
 void Servers::make_empty(std::size_t i) {
   stop(i);
   Server& one = all_[i];
   one.history = 0;
   one.seqno = one.own_seqno = -1;
   one.last_view = 0;
-  one.other_rows = one.gives_up_all = false;
+  one.other_rows = one.gives_up_all = one.in_ddl = one.forced = one.restored = one.wanted = false;
   one.started_by = one.synced_as = {};
   one.companions = {};
 }
@@ -404,6 +438,7 @@ void Servers::write(Key& key) const {
   for (std::size_t i = 0; i < size_; ++i) {
     const Server& one = all_[i];
     key.put(static_cast<std::uint8_t>(one.installed | one.released << 1 | one.gives_up_all << 2 | one.other_rows << 3 | one.up << 4 | one.given_up << 5),
+            static_cast<std::uint8_t>(one.in_ddl | one.forced << 1 | one.restored << 2 | one.wanted << 3),
             one.phase, one.history, one.seqno, one.own_seqno, one.peers, one.last_view, one.config, one.grant,
             one.disk, one.synced_as, one.node, one.started_by, one.boot, one.companions);
   }

@@ -23,6 +23,10 @@ struct Server {
   bool installed = false, released = false;          // released: the unit may start it
   bool gives_up_all = false;                         // for a transfer of all data
   bool other_rows = false;                           // that the cluster was started without
+  bool in_ddl = false;                               // it may have finished a statement that its position does not show
+  bool forced = false;                               // its last component was made with pc.bootstrap
+  bool restored = false;                             // by mariadb-backup, which leaves traces
+  bool wanted = false;                               // an operator has restored this data for the whole cluster
   bool given_up = false;                             // an operator goes on without all that is on this disk
   std::uint8_t history = 0;                          // its state UUID, by number; 0: none
   std::int8_t seqno = -1;
@@ -38,7 +42,7 @@ struct Server {
   Name boot;
 
   // The unit is enabled, and nothing holds it.
-  [[nodiscard]] bool starts_at_boot() const { return installed && released && config != 0; }
+  [[nodiscard]] bool starts_at_boot() const { return installed && released && config != 0 && !forced; }
 };
 
 class Servers {
@@ -74,6 +78,9 @@ class Servers {
   void lose_power(Members whom);                     // at one instant
   void boot(std::size_t i, Name boot, Name node);
   void lose_disk(std::size_t i, Name disk);
+  void begin_ddl(Members whom);                      // just before the power fails
+  void force_primary(std::size_t i);                 // as it is found afterwards: it was Primary alone, and took a row
+  void restore(std::size_t i, bool with_traces);     // stops all servers first
   void make_empty(std::size_t i);                    // an operator moves the data away
   // These have it on their disks, the others of the component a while later.
   void write_row(Members first);

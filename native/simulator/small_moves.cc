@@ -1,6 +1,7 @@
 // What may happen next in a small world.
 #include <algorithm>
 #include <array>
+#include <bit>
 
 #include "simulator/small_world.h"
 
@@ -76,6 +77,9 @@ void SmallWorld::add_trouble(const WorldState& state, std::vector<Move>& all) co
     if (left.rows > 0 && state.servers.may_write() && Servers::has(there, i) && there != Servers::only(i)) {
       all.push_back({Kind::write, i, 1});            // only this one has it at once
     }
+    if (left.ddls > 0 && Servers::has(there, i)) all.push_back({Kind::ddl, i, 1});
+    if (left.splits > 0 && std::popcount(there) > 2) all.push_back({Kind::split, i});
+    if (left.restores > 0 && std::popcount(there) == bounds_.members) all.insert(all.end(), {{Kind::restore, i}, {Kind::restore, i, 1}});
     if (!up || left.cuts == 0) continue;
     all.push_back({Kind::cut, i});
     if (one.run.empty() || members_[i]->of(one.process).unsynced.empty()) continue;
@@ -85,13 +89,15 @@ void SmallWorld::add_trouble(const WorldState& state, std::vector<Move>& all) co
     if (starts) all.push_back({Kind::cut_within, i});
   }
   if (left.rows > 0 && state.servers.may_write()) all.push_back({Kind::write});
+  if (left.ddls > 0 && there != 0) all.push_back({Kind::ddl});
   if (left.losses > 0) all.push_back({Kind::lose_store});
   if (left.outages > 0 && anybody_began) all.push_back({Kind::outage});
 }
 
 bool SmallWorld::is_trouble(const Move& move) {
   using Kind = Move::Kind;
-  constexpr std::array kTrouble{Kind::write, Kind::outage, Kind::cut, Kind::cut_after, Kind::cut_within, Kind::exclude, Kind::lose_store, Kind::lose_disk, Kind::forget};
+  constexpr std::array kTrouble{Kind::write, Kind::outage, Kind::cut, Kind::cut_after, Kind::cut_within, Kind::exclude, Kind::lose_store, Kind::lose_disk, Kind::forget,
+                                Kind::ddl, Kind::split, Kind::restore};
   return is_break(move) || std::find(kTrouble.begin(), kTrouble.end(), move.kind) != kTrouble.end();
 }
 

@@ -61,6 +61,10 @@ std::string SmallWorld::describe(const WorldState& before, const Move& move) con
     case Kind::lose_store: return "the orchestrator's store is lost";
     case Kind::lose_disk: return name + " gets an empty disk";
     case Kind::forget: return name + " has lost what its plan knew";
+    case Kind::ddl: return "power goes everywhere during DDL" + (move.variant == 0 ? "" : ", which only " + name + " has begun");
+    case Kind::split: return name + " is cut off, is made Primary with pc.bootstrap, takes a row and loses power";
+    case Kind::restore:
+      return "all servers are stopped, and " + name + (move.variant == 0 ? " is restored with mariadb-backup" : " gets an older copy and is named by an operator");
     case Kind::start_over: return name + " hears that the orchestrator does not know it, and starts over";
   }
   return {};

@@ -153,6 +153,21 @@ WorldState SmallWorld::after(const WorldState& from, const Move& move, std::vect
       --state.left.forgets;
       one.lose_process();
       break;
+    case Kind::ddl:
+      --state.left.ddls;
+      state.servers.begin_ddl(move.variant == 0 ? state.servers.component() : Servers::only(i));
+      power_goes(static_cast<Members>((1U << bounds_.members) - 1));
+      break;
+    case Kind::split:
+      --state.left.splits;
+      power_goes(Servers::only(i));
+      state.servers.force_primary(i);
+      break;
+    case Kind::restore:
+      --state.left.restores;
+      state.servers.restore(i, move.variant == 0);
+      if (move.variant != 0) static_cast<void>(order(state, "accepted_losses", i, faults));
+      break;
   }
   if (!state.left.any_trouble()) state.left.surprises = 0;      // what is left of them makes no difference
   if (const char* wrong = state.servers.take_wrong()) faults.push_back({wrong, wrong});
