@@ -86,8 +86,8 @@ Message told(std::size_t role, const Word& word, const std::string& local_state 
   return message;
 }
 
-// A cluster whose registered members (a bit each) were Primary together at kCommon, one of them at `highest`, and have all
-// stopped: the first round has begun, and nobody has held for it.
+// A cluster whose registered members (a bit each) were Primary together at kCommon, and have all stopped: the first
+// round has begun, and nobody has held for it. A node without a role has reported the position `highest`.
 class Stopped : public ClusterRoom {
  public:
   Stopped(unsigned registered, int highest, const Bundle& plans) : ClusterRoom("{}", plans), program_(program_of(plans)) {
@@ -98,12 +98,11 @@ class Stopped : public ClusterRoom {
     };
     each([this](std::size_t role) { add(name_of(role), R"(, "desired_role": )" + std::to_string(role)); });
     be_born(static_cast<std::size_t>(std::countr_zero(registered)));
-    for (const int seqno : {kCommon, highest, kCommon}) {
-      each([&](std::size_t role) {
-        hear(told(role, {kUuids[1], seqno, false, Said::primary}, "Synced", static_cast<std::size_t>(std::popcount(registered))));
-      });
-    }
+    each([&](std::size_t role) {
+      hear(told(role, {kUuids[1], kCommon, false, Said::primary}, "Synced", static_cast<std::size_t>(std::popcount(registered))));
+    });
     each([&](std::size_t role) { hear(told(role, {kUuids[1], kCommon, false, Said::nothing_in_this_round})); });
+    hear(told(kMembers, {kUuids[1], highest, false, Said::held}));
     waits_ = cluster.states() == std::vector<std::string>{"stopped"} && cluster.variable("round") == "1";
     state_ = cluster.engine().snapshot();
     setup_.plan = "galera::cluster";

@@ -101,9 +101,9 @@ TEST_F(Divergence, NoSideIsGivenUpBeforeTheWholeComponentHasReported) {
 TEST_F(Divergence, ThePositionOfTheSideThatWasGivenUpDoesNotBlockALaterRecovery) {
   majority_serves();
   serves("db3", 500, 1, minority_side());
-  comes_back("db3", kOne, 500, minority_side());
-  serves("db3", 109, 3, R"(, "own_seqno": -1)");
-  run("db3");
+  looks("db3", kOne, 500, minority_side());
+  databases["db3"].more += data(kOne, 109) + R"(, "own_seqno": -1, "components": [])";
+  apply("db3");
   all_stop_at(109);
   EXPECT_THAT(bootstrapping(), ElementsAre("db1"));
 }

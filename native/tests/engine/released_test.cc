@@ -26,9 +26,8 @@ const Plans& shipped() {
   return plans;
 }
 
-std::filesystem::path folder_of(const std::string& state) {
-  return std::filesystem::path(PLAN_TEST_DATA) / "released/b896a25" / state;
-}
+// `state`: "RELEASE/STATE"
+std::filesystem::path folder_of(const std::string& state) { return std::filesystem::path(PLAN_TEST_DATA) / "released" / state; }
 
 std::string text_of(const std::filesystem::path& path) {
   std::ostringstream text;
@@ -120,22 +119,31 @@ class Released : public testing::Test {
   std::vector<FakeGalera::Found> found_;
 };
 
-// No file is written anew, and no server restarted.
-TEST_F(Released, AHealthyClusterGetsAQuietRun) {
-  open("healthy");
+// A release, and a position of db3
+using Case = std::pair<std::string, std::int64_t>;
+
+class ReleasedHealthy : public Released, public testing::WithParamInterface<const char*> {};
+
+// The option file gets the new defaults, and no server is restarted.
+TEST_P(ReleasedHealthy, ChangesOneFileAndIsQuietThen) {
+  open(std::string(GetParam()) + "/healthy");
   find_all();
   run({0, 1, 2});
+  for (const auto& member : members_) EXPECT_EQ(member->changes(), 1U) << member->certname();
+  run({0, 1, 2});
   expect_quiet();
-  for (std::size_t i = 0; i < 3; ++i) EXPECT_EQ(galera_.starts(i), 0U);
   expect_whole();
+  for (std::size_t i = 0; i < 3; ++i) EXPECT_EQ(galera_.starts(i), 0U);
 }
 
+INSTANTIATE_TEST_SUITE_P(Release, ReleasedHealthy, testing::Values("b896a25", "e3c8b93"));
+
 // db3 was Primary when it was last heard: whatever the others have, it may have more.
-class ReleasedStop : public Released, public testing::WithParamInterface<std::int64_t> {};
+class ReleasedStop : public Released, public testing::WithParamInterface<Case> {};
 
 TEST_P(ReleasedStop, WaitsForTheMissingMemberAndStartsWithTheNewestData) {
-  open("stopped-one-missing");
-  found_[2].seqno = GetParam();
+  open(GetParam().first + "/stopped-one-missing");
+  found_[2].seqno = GetParam().second;
   found_[2].running = false;
   find_all();
   const std::size_t newest = galera_.newest();
@@ -155,16 +163,16 @@ TEST_P(ReleasedStop, WaitsForTheMissingMemberAndStartsWithTheNewestData) {
   expect_whole();
 }
 
-INSTANTIATE_TEST_SUITE_P(Position, ReleasedStop, testing::Values(21, 35));
+INSTANTIATE_TEST_SUITE_P(Position, ReleasedStop, testing::Values(Case{"b896a25", 21}, Case{"b896a25", 35}, Case{"e3c8b93", 3}, Case{"e3c8b93", 9}));
 
 // Without rows of its own it takes what came since; else the others' data replaces all that it has.
-class ReleasedExclusion : public Released, public testing::WithParamInterface<std::int64_t> {};
+class ReleasedExclusion : public Released, public testing::WithParamInterface<Case> {};
 
 TEST_P(ReleasedExclusion, TakesTheExcludedMemberBack) {
-  open("one-excluded");
-  found_[2].seqno = GetParam();
+  open(GetParam().first + "/one-excluded");
+  found_[2].seqno = GetParam().second;
   found_[2].running = false;
-  found_[2].other_rows = GetParam() > 27;            // where the cluster was started without it
+  found_[2].other_rows = GetParam().second > (GetParam().first == "b896a25" ? 27 : 4);   // where the cluster was started without it
   find_all();
   run({0, 1});
   EXPECT_EQ(galera_.component_size(), 2U);
@@ -173,7 +181,8 @@ TEST_P(ReleasedExclusion, TakesTheExcludedMemberBack) {
   expect_whole();
 }
 
-INSTANTIATE_TEST_SUITE_P(Position, ReleasedExclusion, testing::Values(21, 28, 35));
+INSTANTIATE_TEST_SUITE_P(Position, ReleasedExclusion,
+                         testing::Values(Case{"b896a25", 21}, Case{"b896a25", 28}, Case{"b896a25", 35}, Case{"e3c8b93", 3}, Case{"e3c8b93", 9}));
 
 }  // namespace
 }  // namespace plan::simulator
