@@ -22,7 +22,8 @@ RSpec.describe 'galera' do
   end
 
   it 'keeps what Galera knows of the others when mariadbd is stopped' do
-    is_expected.to contain_file(dropin).with_content(%r{^ExecStop=-/usr/local/lib/galera/mark-datadir stopping \$MAINPID$})
+    is_expected.to contain_file(dropin)
+      .with_content(%r{^ExecStop=-/usr/local/lib/galera/mark-datadir stopping \$MAINPID$})
   end
 
   it 'lets a start take as long as a transfer of all data, or the others, need' do

@@ -117,8 +117,9 @@ RSpec.describe 'puppet galera' do
 
     it 'starts no cluster with older data while it runs' do
       %w[--yes --accept-data-loss].each do |flag|
-        code, _, err = galera(@daemon.own, 'bootstrap', 'cluster_1', 'db1', flag)
-        expect([code, err]).to match([1, /accepted_losses/])
+        code, out, = galera(@daemon.own, 'bootstrap', 'cluster_1', 'db1', flag)
+        expect([code, out]).to match([0, /once all members have stopped and reported.*db1, db2 may be running/])
+        expect(status(@daemon.own)[1].lines.first).to include('born')
       end
     end
 

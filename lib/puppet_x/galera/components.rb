@@ -21,7 +21,8 @@ module PuppetX
                        .map { |record| record.slice('state_uuid', 'members', *NUMBERS) }
         return found unless up_to
 
-        found.select { |record| record['from'] <= up_to }.map { |record| record.merge('to' => [record['to'], up_to].min) }
+        found.select { |record| record['from'] <= up_to }
+             .map { |record| record.merge('to' => [record['to'], up_to].min) }
       end
 
       # The data that they describe is about to be replaced. No server may run meanwhile.

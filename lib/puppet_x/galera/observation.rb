@@ -129,7 +129,7 @@ module PuppetX
         !state.nil? && state['uuid'] == Datadir::NULL_UUID && user_data && (snapshot.nil? || !@datadir.incarnation.nil?)
       end
 
-      # Data of a cluster that ran with the zero UUID may be replaced in the same way, and only an operator starts with it.
+      # Such data counts as an interrupted transfer: it may be replaced, and only an operator starts with it.
       def zero_uuid?(facts)
         !facts['zero_seqno'].nil? && !@state.new_history
       end

@@ -153,6 +153,44 @@ TEST_F(Overview, IsDegradedWhileAnExcludedMemberIsNotReplaced) {
   EXPECT_EQ(health(), "healthy");
 }
 
+// As a watcher records it
+std::string component(int from, const std::string& members) {
+  return R"("components": [{"state_uuid": ")" + std::string(kOne) + R"(", "view": 4, "invocation": "i", "from": )" + std::to_string(from) +
+         R"(, "to": )" + std::to_string(from) + R"(, "since": )" + std::to_string(from) + R"(, "members": [)" + members + "]}]";
+}
+
+TEST_F(Overview, TwoPrimaryComponentsAreShownBeforeAnyAgentHasRun) {
+  for (const char* name : {"db1", "db2"}) serves_with(name, component(101, R"("db1", "db2")"));
+  serves_with("db3", component(101, R"("db3")"));
+  EXPECT_THAT(advice("problems"), ElementsAre(AllOf(HasSubstr("both Primary: db1, db2 | db3"), HasSubstr("'systemctl stop'"))));
+  EXPECT_THAT(called(), ElementsAre("db1", "db2", "db3"));
+  serves_with("db3", R"("components": [{"from": "x"}])");
+  EXPECT_EQ(health(), "healthy");
+  EXPECT_THAT(called(), IsEmpty());
+}
+
+TEST_F(Overview, AStepBackCallsTheAgentAndIsANoticeAfterwards) {
+  serves_with("db1", R"("seqno": 10, )" + component(10, R"("db1", "db2", "db3")"));
+  EXPECT_THAT(called(), ElementsAre("db1"));
+  databases["db1"].more = data(kOne, 10) + kTogether;
+  run("db1");
+  EXPECT_THAT(called(), IsEmpty());
+  EXPECT_EQ(health(), "healthy");
+  EXPECT_THAT(advice("notices"), ElementsAre(HasSubstr("went back from position 100 to 10")));
+}
+
+TEST_F(Overview, TheZeroUuidIsAProblem) {
+  serves_with("db1", R"("zero_uuid": true)");
+  EXPECT_THAT(advice("problems"), ElementsAre(AllOf(HasSubstr("zero state UUID"), HasSubstr("'systemctl stop'"))));
+}
+
+TEST_F(Overview, ABootstrapDecisionCallsMembersThatServeAndTheirReportEndsIt) {
+  say("accepted_losses", "db1");
+  EXPECT_THAT(called(), ElementsAre("db1", "db2", "db3"));
+  run("db2");
+  EXPECT_THAT(called(), IsEmpty());
+}
+
 TEST_F(Overview, AMemberThatWouldFailAWriteIsDegradedAndNotCalled) {
   const std::vector<std::array<std::string, 3>> cases{
       {R"("full_disk": "/srv/binlog")", "db3 has a full disk at /srv/binlog", "free space"},

@@ -76,7 +76,7 @@ RSpec.describe 'The type galera_member' do
       allow(PuppetX::Galera::Components).to receive(:new).and_return(components)
       allow(unit).to receive(:stop) { allow(unit).to receive(:look).and_return(look('inactive')) }
       allow(unit).to receive(:start) do
-        starts << [datadir.recorded_position.uuid, datadir.recorded_position.seqno, marks.needs_transfer?, marks.forced?]
+        starts << [*datadir.recorded_position, marks.needs_transfer?, marks.forced?]
         allow(unit).to receive(:look).and_return(look('active', running: true))
       end
       allow(server).to receive(:status).and_return(synced)

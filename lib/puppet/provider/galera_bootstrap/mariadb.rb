@@ -112,17 +112,21 @@ Puppet::Type.type(:galera_bootstrap).provide(:mariadb) do
   def start
     warn_of_downgrade
     @restarted = unit.look.running?
-    marks.note_interrupted_ddl
-    marks.clear_forced
-    begin_new_history if resource.new_history?
-    @beginning = PuppetX::Galera::Snapshot::Beginning.new(datadir: datadir, state: state).digest
-    datadir.allow_bootstrap(resource[:state_uuid])
+    prepare_data
     state.write_token(grant: resource[:grant], boot_id: resource[:boot_id], user: resource[:user])
     state.release
     unit.stop(patience: PuppetX::Galera::Unit::STOP_PATIENCE) if @restarted
     watch = PuppetX::Galera::StartWatch.new(unit: unit, server: server)
     unit.start
     @outcome = watch.wait(resource[:watch], before: unit.look)
+  end
+
+  def prepare_data
+    marks.note_interrupted_ddl
+    marks.clear_forced
+    begin_new_history if resource.new_history?
+    @beginning = PuppetX::Galera::Snapshot::Beginning.new(datadir: datadir, state: state).digest
+    datadir.allow_bootstrap(resource[:state_uuid])
   end
 
   # What was given up is written down first: data without a state UUID would be taken for that of a broken transfer.

@@ -13,7 +13,8 @@ RSpec.describe PuppetX::Galera::KeptCopies do
     FileUtils.mkdir_p(File.join(directory, 'my [data]/shop'))
     ['shop/orders.ibd', 'galera.cache'].each { |name| File.write(File.join(directory, 'my [data]', name), 'rows') }
     allow(PuppetX::Galera::Command).to receive(:run).and_call_original
-    allow(PuppetX::Galera::Command).to receive(:run).with('stat', any_args).and_return(result("4096 1000 #{free_blocks}"))
+    allow(PuppetX::Galera::Command).to receive(:run).with('stat', any_args)
+                                                    .and_return(result("4096 1000 #{free_blocks}"))
   end
 
   after { FileUtils.remove_entry(directory) }
