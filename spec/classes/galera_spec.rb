@@ -26,6 +26,10 @@ RSpec.describe 'galera' do
       .with_content(%r{^ExecStop=-/usr/local/lib/galera/mark-datadir stopping \$MAINPID$})
   end
 
+  it 'makes a transfer fail that is to be encrypted, if stunnel was removed or SELinux denies it' do
+    is_expected.to contain_file(start).with_content(/^Environment=STUNNEL_BIN=stunnel$/)
+  end
+
   it 'lets a start take as long as a transfer of all data, or the others, need' do
     is_expected.to contain_file(dropin).with_content(/^TimeoutStartSec=infinity$/)
   end
