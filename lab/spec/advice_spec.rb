@@ -22,6 +22,11 @@ RSpec.describe Lab::Advice do
     expect(steps('notice: db2.lab.test runs with a setting', "  next: run 'puppet agent -t'")).to eq([])
   end
 
+  it 'excludes a server by its name in Galera where the status gives that' do
+    expect(steps("waits for 1 more; 'puppet galera exclude cluster_1 MEMBER'; MEMBER is its UUID in Galera: b13f-00d3"))
+      .to eq(['exclude b13f-00d3'])
+  end
+
   it 'prefers the member that the command names' do
     expect(steps("db3.lab.test had more; 'puppet galera bootstrap cluster_1 db1.lab.test'")).to eq(['bootstrap db1'])
   end

@@ -22,6 +22,8 @@ module Lab
       bootstrap: /'puppet galera bootstrap[^']*'/
     }.freeze
     MEMBER = /\b(db\d+)\.#{Regexp.escape(Settings::DOMAIN)}/.freeze
+    # A server that the cluster knows only by its name in Galera.
+    GALERA_NAME = /MEMBER is its UUID in Galera: ([\h-]+)/.freeze
 
     module_function
 
@@ -29,6 +31,8 @@ module Lab
       ACTIONS.flat_map do |action, pattern|
         paragraphs(status).filter_map do |text|
           command = text[pattern] or next
+          next Step.new(action, [text[GALERA_NAME, 1]]) if action == :exclude && text.match?(GALERA_NAME)
+
           Step.new(action, (command.match?(MEMBER) ? command : text).scan(MEMBER).flatten.uniq)
         end
       end.uniq

@@ -11,9 +11,8 @@ module Lab
     # The agent runs that it started, as threads.
     attr_reader :runs
 
-    def initialize(outage, cluster, workload, faults)
+    def initialize(outage, workload, faults)
       @outage = outage
-      @cluster = cluster
       @workload = workload
       @faults = faults
       @machine = Machine.new(outage.subject)
@@ -52,10 +51,10 @@ module Lab
       end
     end
 
+    # The runs put the file back, which notifies the service.
     def rolling_restart
-      @outage.setup.declare(@cluster.server.environment,
-                            wait: @outage.wait, values: { 'extra_settings' => "# changed in outage #{@outage.number}" })
       servers = @outage.setup.servers
+      servers.each { |machine| machine.run('find', '/etc', '-name', '*-extra.cnf', '-delete') }
       @runs = servers.map { |machine| Thread.new { AgentRun.new(machine, shown: false).call } }
       Shell.wait_until('a member to restart', seconds: SECONDS) { servers.any? { |one| Status.wsrep(one).nil? } }
     end

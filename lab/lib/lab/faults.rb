@@ -14,6 +14,7 @@ module Lab
 
     # Each member has a spare switch while the block runs, on which it reaches only the Puppet Server's host.
     def with_spare_switches
+      Network.heal # after a command that was killed
       Network.split(@setup.names, *@setup.names.map { [] })
       yield
     ensure

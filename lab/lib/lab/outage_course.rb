@@ -27,7 +27,7 @@ module Lab
       @server = cluster.server
       @workload = workload
       @faults = Faults.new(outage.setup)
-      @circumstance = Circumstance.new(outage, cluster, workload, @faults)
+      @circumstance = Circumstance.new(outage, workload, @faults)
       @operator = OutageOperator.new(outage, cluster)
     end
 

@@ -8,7 +8,9 @@ module Lab
   class OutageOperator
     # They may lose data, so they are taken only when the other advice has not helped.
     DECISIONS = %i[exclude bootstrap].freeze
-    ROUNDS_BEFORE_DECISION = 2
+    # Seconds that the same advice must have stood, with and without other steps.
+    PATIENCE = 100
+    PATIENCE_WITHOUT_CHOICE = 10
     COMMAND_SECONDS = 60
 
     # `steps`: those that were taken. `runs`: of agents. `transcript`: what the operator read and did.
@@ -20,7 +22,7 @@ module Lab
       @steps = []
       @runs = []
       @transcript = []
-      @seen = Hash.new(0)
+      @first_seen = {}
     end
 
     # Reads the status once. Returns whether it is healthy.
@@ -33,7 +35,8 @@ module Lab
     def act
       advised = Advice.steps(@status.out)
       decisions, harmless = advised.partition { |step| DECISIONS.include?(step.action) }
-      stuck = (@seen[advised] += 1) > (harmless.empty? ? 1 : ROUNDS_BEFORE_DECISION)
+      age = Shell.now - (@first_seen[advised] ||= Shell.now)
+      stuck = age > (harmless.empty? ? PATIENCE_WITHOUT_CHOICE : PATIENCE)
       decision = (decisions - steps).first if stuck
       (decision ? [decision] : merge_runs(harmless)).each { |step| take(step) }
       !advised.empty?
@@ -87,7 +90,8 @@ module Lab
     end
 
     def exclude(step)
-      galera('exclude', Settings.certname(expendable(step)), '--yes')
+      name = expendable(step)
+      galera('exclude', @outage.setup.names.include?(name) ? Settings.certname(name) : name, '--yes')
     end
 
     # Among several, the one with the highest position whose data nobody has meddled with.

@@ -34,12 +34,12 @@ module Lab
       Status.whole?(servers, size: names.length)
     end
 
-    # Writes the environment. `wait`: the time limit of agent runs. `values` go to site.pp.
-    def declare(environment, wait: nil, values: {})
+    # Writes the environment. `wait`: the time limit of agent runs.
+    def declare(environment, wait: nil)
       parameters = { 'wait' => wait, 'wsrep_sst_method' => transfer_method,
                      'override_options' => (BINARY_LOGS if binary_logs) }.compact
       environment.write('cluster_size' => names.length, 'galera::watcher::agent_runs' => true,
-                        'member_parameters' => parameters, **values)
+                        'member_parameters' => parameters)
       environment.write_node(Settings.certname(arbitrator), 'arbitrator' => true) if arbitrator
     end
 
