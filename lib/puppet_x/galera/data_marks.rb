@@ -7,15 +7,16 @@ module PuppetX
   module Galera
     # What Galera's files in a data directory mean, together with two files of this module:
     #
-    #   galera-ready           the server became ready with this data, and has not been started since
+    #   galera-ready           the server became ready with this data, and has not been started since; holds the id of
+    #                          the last component that is known not to be forced
     #   galera-needs-transfer  the data is complete, but may only join by a full state transfer; holds the reason
     #
     # docs/recovery.md lists the states. files/start-mariadbd and files/mark-datadir use the same rules.
     class DataMarks
       READY = 'galera-ready'
       NEEDS_TRANSFER = 'galera-needs-transfer'
-      VIEWS = [Datadir::VIEW, Datadir::KEPT_VIEW].freeze
       FORCED = /^bootstrap: *1$/.freeze
+      VIEW_ID = /^view_id:.*\n/.freeze
       # mariadb-backup copies one of these back with the data.
       BACKUP_INFO = %w[xtrabackup_info mariadb_backup_info].freeze
 
@@ -25,7 +26,7 @@ module PuppetX
 
       # For a server that was started before its unit called mark-datadir.
       def note_ready
-        write(READY, '') unless exist?(READY)
+        accept_view unless exist?(READY)
       end
 
       # Galera writes the zero UUID during DDL, during a state transfer, and when it finds the data inconsistent. A
@@ -53,28 +54,31 @@ module PuppetX
         write(NEEDS_TRANSFER, "ddl\n") if interrupted_ddl? && !exist?(NEEDS_TRANSFER)
       end
 
-      # Whether the last Primary component was made with pc.bootstrap. start-mariadbd does not start such a member.
+      # Whether the last Primary component was made with pc.bootstrap. Galera sets the same flag when it restores a
+      # component after a crash, but that happens before the server is ready.
       def forced?
-        VIEWS.filter_map { |name| read(name) }.first.to_s.match?(FORCED)
+        view = read(@datadir.view_name).to_s
+        view.match?(FORCED) && exist?(READY) && read(READY) != view[VIEW_ID]
       end
 
       # The cluster's plan has decided how this member starts.
       def clear_forced
-        VIEWS.each do |name|
-          text = read(name)
-          write(name, text.sub(FORCED, 'bootstrap: 0')) if text&.match?(FORCED)
-        end
+        accept_view if exist?(READY)
       end
 
       # Whether mariadb-backup has copied this back, and no server has had it in a cluster since. A grastate.dat proves
       # nothing: MariaDB's manual has the operator write one.
       def restored?
-        traces = [READY, Datadir::INCARNATION, Datadir::WITNESS, *VIEWS]
+        traces = [READY, Datadir::INCARNATION, Datadir::WITNESS, Datadir::VIEW, Datadir::KEPT_VIEW]
         BACKUP_INFO.any? { |name| exist?(name) } && traces.none? { |name| exist?(name) } && !zero_uuid? &&
           !@datadir.transfer_files?
       end
 
       private
+
+      def accept_view
+        write(READY, read(@datadir.view_name).to_s[VIEW_ID].to_s)
+      end
 
       def zero_uuid?
         (@datadir.grastate || {})['uuid'] == Datadir::NULL_UUID

@@ -24,6 +24,8 @@ module PuppetX
       # What Galera writes of the last primary view, and what the unit keeps of that at a stop in order.
       VIEW = 'gvwstate.dat'
       KEPT_VIEW = 'galera-last-view'
+      # Galera renames this to VIEW without syncing the directory, so a power cut can undo the rename.
+      NEW_VIEW = 'gvwstate.dat.tmp'
       RECOVERED = /WSREP:\ Recovered\ position:\s*
                    (?<whole>(?<uuid>\h{8}-\h{4}-\h{4}-\h{4}-\h{12}):(?<seqno>-?\d+)\S*)/x.freeze
       RECOVERY_TIMEOUT = 600
@@ -78,13 +80,20 @@ module PuppetX
       # How many were in the last primary view, which Galera wrote down and tries to restore when it starts. nil after a
       # clean stop.
       def last_view
-        view(VIEW)&.length
+        view(view_name)&.length unless view_name == KEPT_VIEW
       end
 
       # The names that Galera gave to this node and to those who were Primary with it last, its own first; nil when that
       # is not known.
       def companions
-        view(File.exist?(File.join(path, VIEW)) ? VIEW : KEPT_VIEW)
+        view(view_name)
+      end
+
+      # The file with the newest record of a Primary component; it may not exist.
+      def view_name
+        return NEW_VIEW if view(NEW_VIEW)
+
+        File.exist?(File.join(path, VIEW)) ? VIEW : KEPT_VIEW
       end
 
       # grastate.dat as a Hash, or nil when there is none.

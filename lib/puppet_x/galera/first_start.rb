@@ -15,7 +15,7 @@ module PuppetX
       # When the unit last began to start, and when it last became ready, in microseconds of this boot.
       BEGAN = 'InactiveExitTimestampMonotonic'
       READY = 'ActiveEnterTimestampMonotonic'
-      TRACES = [Datadir::GRASTATE, Datadir::GCACHE, Datadir::VIEW, Datadir::KEPT_VIEW].freeze
+      TRACES = [Datadir::GRASTATE, Datadir::GCACHE, Datadir::VIEW, Datadir::NEW_VIEW, Datadir::KEPT_VIEW].freeze
 
       def self.now
         Process.clock_gettime(Process::CLOCK_MONOTONIC, :microsecond)

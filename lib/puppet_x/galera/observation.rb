@@ -60,8 +60,8 @@ module PuppetX
         cut_off = stopped || %w[non-Primary Disconnected].include?(facts['cluster_status'])
         { 'components' => @components.of(facts['state_uuid'], up_to: (facts['seqno'] if stopped)),
           'kept_copies' => KeptCopies.new(@datadir).paths,
-          'needs_transfer' => stopped && @marks.needs_transfer?, 'forced' => cut_off && @marks.forced?,
-          'restored' => stopped && @marks.restored? }
+          'needs_transfer' => stopped && @marks.needs_transfer?, 'restored' => stopped && @marks.restored?,
+          'forced' => cut_off && @marks.forced? }
       end
 
       # One that starts may run at any moment: nothing is read of its files meanwhile.

@@ -56,6 +56,14 @@ RSpec.describe 'fit-datadir' do
     expect(File.stat(path('data/made-anew'))).to have_attributes(uid: nobody.uid, gid: nobody.gid)
   end
 
+  it "completes the rename of Galera's last component that a power cut has undone" do
+    settings
+    File.write(path('data/gvwstate.dat.tmp'), "member: a 0\n")
+    expect(fit.last).to include('gvwstate.dat.tmp')
+    File.write(path('data/gvwstate.dat.tmp'), "member: a 0\n#vwend\n")
+    expect(fit.last.grep(/gvwstate/)).to eq(['gvwstate.dat'])
+  end
+
   # As its mariadb-prepare-db-dir decides.
   it "lets the unit of Enterprise Linux start a server on what a broken transfer of state left, and no other's" do
     settings

@@ -35,6 +35,13 @@ RSpec.describe 'mark-datadir' do
     expect(mark('ready', @pid)).to eq(%w[galera-ready grastate.dat])
   end
 
+  it 'records in which component it became ready' do
+    FileUtils.touch(path('data/grastate.dat'))
+    File.write(path('data/gvwstate.dat'), "my_uuid: a\nview_id: 3 a 5\nbootstrap: 1\n")
+    mark('ready', @pid)
+    expect(File.read(path('data/galera-ready'))).to eq("view_id: 3 a 5\n")
+  end
+
   it 'leaves a server without Galera alone' do
     expect([mark('ready', @pid), mark('stopping', @pid)]).to eq([[], []])
   end

@@ -186,11 +186,22 @@ RSpec.describe 'start-mariadbd' do
     expect(File.exist?(path('galera.cache'))).to be false
   end
 
-  %w[gvwstate.dat galera-last-view].each do |file|
-    it "S27 does not start a member whose #{file} shows pc.bootstrap" do
-      File.write(path(file), "view_id: 3 a 5\nbootstrap: 1\nmember: a 0\n")
-      out, err, status = start
-      expect([out, status.exitstatus, err]).to match(['', 1, /pc\.bootstrap.*puppet agent -t/])
+  describe "with Galera's bootstrap flag in the last component" do
+    let(:view) { "view_id: 3 a 5\nbootstrap: 1\nmember: a 0\n" }
+
+    %w[gvwstate.dat galera-last-view].product(['', "view_id: 3 a 4\n"]).each do |file, ready|
+      it "S27 does not start a member whose #{file} shows pc.bootstrap (#{ready.inspect})" do
+        File.write(path('galera-ready'), ready)
+        File.write(path(file), view)
+        out, err, status = start
+        expect([out, status.exitstatus, err]).to match(['', 1, /pc\.bootstrap.*puppet agent -t/])
+      end
+    end
+
+    it 'starts a member whose component Galera had restored before the server was ready' do
+      File.write(path('galera-ready'), "view_id: 3 a 5\n")
+      File.write(path('gvwstate.dat'), view)
+      expect([start.first, start.first]).to all(start_with('mariadbd '))
     end
   end
 

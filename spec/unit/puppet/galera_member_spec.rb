@@ -71,7 +71,8 @@ RSpec.describe 'The type galera_member' do
 
     before do
       File.write(File.join(directory, 'grastate.dat'), "uuid: #{uuid}\nseqno: 112\nsafe_to_bootstrap: 0\n")
-      File.write(File.join(directory, 'galera-last-view'), "bootstrap: 1\n")
+      File.write(File.join(directory, 'galera-last-view'), "view_id: 3 a 5\nbootstrap: 1\nmember: a 0\n")
+      File.write(File.join(directory, 'galera-ready'), '')
       allow(PuppetX::Galera::KeptCopies).to receive(:new).and_return(copies)
       allow(PuppetX::Galera::Components).to receive(:new).and_return(components)
       allow(unit).to receive(:stop) { allow(unit).to receive(:look).and_return(look('inactive')) }

@@ -172,14 +172,35 @@ RSpec.describe PuppetX::Galera::Observation do
     end
   end
 
-  it 'reports a component that was made with pc.bootstrap, unless the server is still Primary in it' do
-    file('mysql/gvwstate.dat', "bootstrap: 1\n")
-    expect(seen('forced')).to eq([true])
-    allow(look).to receive(:running?).and_return(true)
-    { 'Primary' => false, nil => false, 'non-Primary' => true }.each do |status, forced|
-      allow(server).to receive(:status).and_return(PuppetX::Galera::Server::Status.new(cluster_status: status))
-      expect(seen('forced')).to eq([forced])
+  describe "a last component with Galera's bootstrap flag" do
+    before do
+      file('mysql/gvwstate.dat', "view_id: 3 a 5\nbootstrap: 1\nmember: a 0\n")
+      file('mysql/galera-ready', "view_id: 3 a 4\n")
     end
+
+    it 'is forced, unless the server is still Primary in it' do
+      expect(seen('forced')).to eq([true])
+      allow(look).to receive(:running?).and_return(true)
+      { 'Primary' => false, nil => false, 'non-Primary' => true }.each do |status, forced|
+        allow(server).to receive(:status).and_return(PuppetX::Galera::Server::Status.new(cluster_status: status))
+        expect(seen('forced')).to eq([forced])
+      end
+    end
+
+    it 'was restored by Galera if the server became ready in it, or not yet' do
+      file('mysql/galera-ready', "view_id: 3 a 5\n")
+      expect(seen('forced')).to eq([false])
+      File.unlink(File.join(datadir.path, 'galera-ready'))
+      expect(seen('forced')).to eq([false])
+    end
+  end
+
+  it 'reads the last component from the file whose rename a power cut has undone, if that is complete' do
+    file('mysql/galera-last-view', "my_uuid: old\n#vwbeg\nmember: old 0\n#vwend\n")
+    file('mysql/gvwstate.dat.tmp', "my_uuid: new\n#vwbeg\nmember: new 0\n")
+    expect(seen('companions', 'last_view')).to eq([%w[old], nil])
+    file('mysql/gvwstate.dat.tmp', "my_uuid: new\n#vwbeg\nmember: new 0\nmember: b 0\n#vwend\n")
+    expect(seen('companions', 'last_view')).to eq([%w[new b], 2])
   end
 
   it 'does not claim a snapshot whose data directory was made anew' do
