@@ -33,9 +33,10 @@ module Clusters
 
   # All were down. One has not said yet what data it has.
   def stopped(title = 'cluster_1', **changes)
-    held = [1, 2].map { |number| member(number, state: 'stopped', health: 'degraded') }
+    held = [1, 2].map { |number| member(number, state: 'stopped', health: 'degraded', replication: nil) }
     down = held.map { |one| { member: one[:certname], health: 'degraded', text: 'is stopped', since_ms: ago(875) } }
-    silent = member(3, state: 'was Primary/Synced', health: 'unknown', watched: false, heard_ms: ago(900), agent: nil)
+    silent = member(3, state: 'was Primary/Synced', health: 'unknown', watched: false, heard_ms: ago(900), agent: nil,
+                       old_position: true, replication: nil)
     healthy(title, revision: 3, health: 'down', state: 'stopped', members: [*held, silent],
                    problems: [{ member: nil, health: 'degraded', text: 'no member that is heard is Primary',
                                 since_ms: ago(870) }, *down,
