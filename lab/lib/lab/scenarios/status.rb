@@ -36,7 +36,10 @@ Lab::Scenario.define 'status-of-stopped-members', 'no cluster is called healthy 
     first, second, third = cluster.members
     boot(first, second)
     run_in_vain(first, second)
-    expect_status Lab::Scenario::NOT_HEALTHY, saying: ["#{Lab::Settings::CLUSTER}: down", "#{third.certname} is silent"]
+    expect_status Lab::Scenario::NOT_HEALTHY,
+                  saying: ["#{Lab::Settings::CLUSTER}: down", "#{third.certname} is silent", ' is old',
+                           "all members wait for #{third.certname}",
+                           "puppet galera exclude #{Lab::Settings::CLUSTER} #{third.certname}"]
     boot(third)
     expect_back(ledger, restarts: 1..1)
     expect_status Lab::Scenario::HEALTHY, saying: ["#{Lab::Settings::CLUSTER}: healthy"]
