@@ -40,6 +40,7 @@ RSpec.describe 'mark-datadir' do
     File.write(path('data/gvwstate.dat'), "my_uuid: a\nview_id: 3 a 5\nbootstrap: 1\n")
     mark('ready', @pid)
     expect(File.read(path('data/galera-ready'))).to eq("view_id: 3 a 5\n")
+    expect(File.read(path('data/galera-last-view'))).to include('my_uuid: a')
   end
 
   it 'leaves a server without Galera alone' do
