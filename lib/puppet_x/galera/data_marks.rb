@@ -1,20 +1,23 @@
 # frozen_string_literal: true
 
+require_relative 'command'
 require_relative 'datadir'
 require_relative 'durable'
 
 module PuppetX
   module Galera
-    # What Galera's files in a data directory mean, together with two files of this module:
+    # What Galera's files in a data directory mean, together with those of this module:
     #
     #   galera-ready           the server became ready with this data, and has not been started since; holds the id of
     #                          the last component that is known not to be forced
     #   galera-needs-transfer  the data is complete, but may only join by a full state transfer; holds the reason
+    #   galera-joining.log     a start without a grant has not become ready; mariadb-backup spares files named *.log
     #
     # docs/recovery.md lists the states. files/start-mariadbd and files/mark-datadir use the same rules.
     class DataMarks
       READY = 'galera-ready'
       NEEDS_TRANSFER = 'galera-needs-transfer'
+      JOINING = 'galera-joining.log'
       FORCED = /^bootstrap: *1$/.freeze
       VIEW_ID = /^view_id:.*\n/.freeze
       # mariadb-backup copies one of these back with the data.
@@ -24,8 +27,9 @@ module PuppetX
         @datadir = datadir
       end
 
-      # For a server that was started before its unit called mark-datadir.
+      # For a Synced server whose unit has not called mark-datadir.
       def note_ready
+        Durable.unlink(file(JOINING)) if exist?(JOINING) && Command.run('sync', '--file-system', @datadir.path).ok?
         accept_view unless exist?(READY)
       end
 
@@ -34,6 +38,20 @@ module PuppetX
       # gvwstate.dat.
       def interrupted_ddl?
         zero_uuid? && exist?(READY) && exist?(Datadir::VIEW) && !@datadir.transfer_files?
+      end
+
+      # The last start joined a Primary component, at which Galera writes grastate.dat, and crashed before it was ready.
+      # The transfer scripts do not sync what they receive, so files may be empty. A component that Galera has restored
+      # is an exception: all its members would count as incomplete. So is safe_to_bootstrap, which no joiner has, and
+      # which operators set by hand.
+      def unsynced_transfer?
+        exist?(JOINING) && (@datadir.grastate || {})['seqno'] == '-1' && !@datadir.safe_to_bootstrap? &&
+          !read(Datadir::VIEW).to_s.match?(FORCED) && File.mtime(file(Datadir::GRASTATE)) > File.mtime(file(JOINING))
+      end
+
+      # Before this module changes grastate.dat, which would look like a transfer.
+      def forget_join
+        Durable.unlink(file(JOINING))
       end
 
       def needs_transfer?
@@ -84,18 +102,22 @@ module PuppetX
         (@datadir.grastate || {})['uuid'] == Datadir::NULL_UUID
       end
 
+      def file(name)
+        File.join(@datadir.path, name)
+      end
+
       def exist?(name)
-        File.exist?(File.join(@datadir.path, name))
+        File.exist?(file(name))
       end
 
       def read(name)
-        File.open(File.join(@datadir.path, name), File::RDONLY | File::NOFOLLOW, binmode: true, &:read)
+        File.open(file(name), File::RDONLY | File::NOFOLLOW, binmode: true, &:read)
       rescue Errno::ENOENT, Errno::ENOTDIR
         nil
       end
 
       def write(name, content)
-        Durable.write(File.join(@datadir.path, name), content, mode: 0o660, owner: File.stat(@datadir.path))
+        Durable.write(file(name), content, mode: 0o660, owner: File.stat(@datadir.path))
       end
     end
   end

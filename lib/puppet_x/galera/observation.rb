@@ -121,7 +121,7 @@ module PuppetX
       # A transfer ended in the middle: its own marks are there, or a data directory that lost its identity has data.
       def interrupted?(look, user_data, snapshot)
         return false if alive?(look)
-        return true if @datadir.transfer_files?
+        return true if @datadir.transfer_files? || @marks.unsynced_transfer?
 
         state = @datadir.grastate
         return false if @state.new_history || @marks.interrupted_ddl?

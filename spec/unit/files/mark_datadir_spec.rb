@@ -31,7 +31,7 @@ RSpec.describe 'mark-datadir' do
   end
 
   it 'records that a member is ready and needs no transfer' do
-    FileUtils.touch([path('data/grastate.dat'), path('data/galera-needs-transfer')])
+    FileUtils.touch([path('data/grastate.dat'), path('data/galera-needs-transfer'), path('data/galera-joining.log')])
     expect(mark('ready', @pid)).to eq(%w[galera-ready grastate.dat])
   end
 

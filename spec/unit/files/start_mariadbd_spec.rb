@@ -179,6 +179,12 @@ RSpec.describe 'start-mariadbd' do
     end
   end
 
+  it 'requests a full transfer, at each start, after a crash between joining and becoming ready' do
+    expect([start.first, start.first]).to all(eq("mariadbd --wsrep_start_position=U:7\n"))
+    File.utime(0, 0, path('galera-joining.log')) # Galera has written grastate.dat since
+    expect([start.first, start.first]).to all(end_with(":-1\n"))
+  end
+
   it 'bootstraps with the position of interrupted DDL, and without the cache from which others would get an IST' do
     FileUtils.touch([path('galera-needs-transfer'), path('galera.cache')])
     token('boot-1', 'g1')

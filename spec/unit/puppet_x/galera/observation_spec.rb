@@ -195,6 +195,32 @@ RSpec.describe PuppetX::Galera::Observation do
     end
   end
 
+  describe 'a start that did not become ready' do
+    before do
+      grastate(uuid, -1)
+      file('mysql/galera-joining.log')
+      allow(datadir).to receive(:recover_position).and_return(PuppetX::Galera::Datadir::Position.new(uuid, 41))
+    end
+
+    it 'leaves complete data if Galera has found no Primary component' do
+      File.utime(0, 0, File.join(datadir.path, 'grastate.dat'))
+      expect(seen('transfer_interrupted')).to eq([false])
+    end
+
+    it 'leaves complete data if an operator has set safe_to_bootstrap since' do
+      File.utime(0, 0, File.join(datadir.path, 'galera-joining.log'))
+      file('mysql/grastate.dat', "uuid: #{uuid}\nseqno: -1\nsafe_to_bootstrap: 1\n")
+      expect(seen('transfer_interrupted')).to eq([false])
+    end
+
+    it 'is an interrupted transfer if it has joined one, unless Galera has restored that' do
+      File.utime(0, 0, File.join(datadir.path, 'galera-joining.log'))
+      expect(seen('transfer_interrupted', 'seqno')).to eq([true, 41])
+      file('mysql/gvwstate.dat', "bootstrap: 1\n")
+      expect(seen('transfer_interrupted')).to eq([false])
+    end
+  end
+
   it 'reads the last component from the file whose rename a power cut has undone, if that is complete' do
     file('mysql/galera-last-view', "my_uuid: old\n#vwbeg\nmember: old 0\n#vwend\n")
     file('mysql/gvwstate.dat.tmp', "my_uuid: new\n#vwbeg\nmember: new 0\n")
