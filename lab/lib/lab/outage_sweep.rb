@@ -123,8 +123,14 @@ module Lab
       rows = @workload.complaints
       last = run_agents_until { |runs| runs.all? { |run| run.code.zero? } }
       keep(outage, last, 'afterwards')
+      remove_replaced_state(Machine.new(outage.subject)) if outage.circumstance == :old_image
       [*rows, *dead_letters(course.runs), *complaints_of_runs(last), *complaints_of_last(last),
        *complaints_of_bootstraps(outage, new_bootstraps), *other_cluster(course), *leftovers]
+    end
+
+    # An agent keeps aside a state file that is older than the orchestrator's record. That is no leftover.
+    def remove_replaced_state(machine)
+      machine.run('find', "#{machine.platform.statedir}/galera", '-name', '*.json.replaced-*', '-delete')
     end
 
     def new_bootstraps
