@@ -12,6 +12,7 @@ report = { 'boot_id' => 'b', 'running' => true, 'held' => false, 'user_data' => 
 account = { 'account' => 'galera_sst_1', 'sealed' => 'MIIB' }
 order = { 'account' => 'galera_sst_1', 'version' => 1, 'readers' => ['a certificate'] }
 state = { 'certificate' => 'a certificate', 'account' => nil, 'accepted' => nil, 'synced' => true }
+component = { 'state_uuid' => 'u', 'from' => 3, 'to' => 9, 'since' => 1, 'members' => ['db1'] }
 hidden = Puppet::Pops::Types::PSensitiveType::Sensitive
 rule = { 'name' => 'monitoring', 'routes' => '/metrics' }
 
@@ -29,6 +30,7 @@ types = {
                            [rule.merge('name' => ''), rule.merge('routes' => []), rule.merge('permit' => 'all')]],
   'Cast' => [[[0, 1]], [[0, 0], [-1, 3], [1]]],
   'Cluster_title' => [['cluster_1', 'a', 'shop.eu', 'a' * 32], ['', '../x', '.a', 'a b', 'a' * 33]],
+  'Component' => [[component], [component.merge('to' => nil), component.merge('members' => 'db1')]],
   'Decision' => [[decision, decision.merge('decision' => 'forget')], [decision.merge('decision' => 'pardon'), {}]],
   'Desired_role' => [[0, 2, 'any', 'follower'], [-1, 'leader', nil]],
   'Grant' => [[grant, grant.merge('silent' => ['db3'])], [{ 'grant' => 'g' }, grant.merge('nonce' => '')]],

@@ -11,7 +11,8 @@ module PuppetX
     #   galera-ready           the server became ready with this data, and has not been started since; holds the id of
     #                          the last component that is known not to be forced
     #   galera-needs-transfer  the data is complete, but may only join by a full state transfer; holds the reason
-    #   galera-joining.log     a start without a grant has not become ready; mariadb-backup spares files named *.log
+    #   galera-joining.log     a start without a grant has not become ready; holds the id of the component before it.
+    #                          mariadb-backup spares files named *.log
     #
     # docs/recovery.md lists the states. files/start-mariadbd and files/mark-datadir use the same rules.
     class DataMarks
@@ -40,18 +41,14 @@ module PuppetX
         zero_uuid? && exist?(READY) && exist?(Datadir::VIEW) && !@datadir.transfer_files?
       end
 
-      # The last start joined a Primary component, at which Galera writes grastate.dat, and crashed before it was ready.
-      # The transfer scripts do not sync what they receive, so files may be empty. A component that Galera has restored
-      # is an exception: all its members would count as incomplete. So is safe_to_bootstrap, which no joiner has, and
-      # which operators set by hand.
+      # The last start joined a Primary component, and crashed before it was ready. The transfer scripts do not sync
+      # what they receive, so files may be empty. A component that Galera has restored is an exception: all its members
+      # would count as incomplete.
       def unsynced_transfer?
-        exist?(JOINING) && (@datadir.grastate || {})['seqno'] == '-1' && !@datadir.safe_to_bootstrap? &&
-          !read(Datadir::VIEW).to_s.match?(FORCED) && File.mtime(file(Datadir::GRASTATE)) > File.mtime(file(JOINING))
-      end
+        return false if !exist?(JOINING) || @datadir.view_name == Datadir::KEPT_VIEW
 
-      # Before this module changes grastate.dat, which would look like a transfer.
-      def forget_join
-        Durable.unlink(file(JOINING))
+        view = read(@datadir.view_name).to_s
+        view.match?(/^bootstrap: *0$/) && view[VIEW_ID] != read(JOINING)
       end
 
       def needs_transfer?

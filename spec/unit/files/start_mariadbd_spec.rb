@@ -180,8 +180,9 @@ RSpec.describe 'start-mariadbd' do
   end
 
   it 'requests a full transfer, at each start, after a crash between joining and becoming ready' do
+    File.write(path('gvwstate.dat'), "view_id: 3 a 4\nbootstrap: 0\n")
     expect([start.first, start.first]).to all(eq("mariadbd --wsrep_start_position=U:7\n"))
-    File.utime(0, 0, path('galera-joining.log')) # Galera has written grastate.dat since
+    File.write(path('gvwstate.dat'), "view_id: 3 a 6\nbootstrap: 0\n")
     expect([start.first, start.first]).to all(end_with(":-1\n"))
   end
 

@@ -114,7 +114,6 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
   # Nothing is replaced before Galera has found a donor: until then the data may be what the cluster needs.
   def require_full_transfer
     keep_copy unless marks.diverged? || datadir.transfer_files?
-    marks.forget_join unless marks.unsynced_transfer?
     datadir.forget_seqno
     marks.note_diverged
     PuppetX::Galera::Components.new.forget

@@ -198,25 +198,20 @@ RSpec.describe PuppetX::Galera::Observation do
   describe 'a start that did not become ready' do
     before do
       grastate(uuid, -1)
-      file('mysql/galera-joining.log')
+      file('mysql/galera-joining.log', "view_id: 3 a 4\n")
       allow(datadir).to receive(:recover_position).and_return(PuppetX::Galera::Datadir::Position.new(uuid, 41))
     end
 
     it 'leaves complete data if Galera has found no Primary component' do
-      File.utime(0, 0, File.join(datadir.path, 'grastate.dat'))
       expect(seen('transfer_interrupted')).to eq([false])
-    end
-
-    it 'leaves complete data if an operator has set safe_to_bootstrap since' do
-      File.utime(0, 0, File.join(datadir.path, 'galera-joining.log'))
-      file('mysql/grastate.dat', "uuid: #{uuid}\nseqno: -1\nsafe_to_bootstrap: 1\n")
+      file('mysql/gvwstate.dat', "view_id: 3 a 4\nbootstrap: 0\n")
       expect(seen('transfer_interrupted')).to eq([false])
     end
 
     it 'is an interrupted transfer if it has joined one, unless Galera has restored that' do
-      File.utime(0, 0, File.join(datadir.path, 'galera-joining.log'))
+      file('mysql/gvwstate.dat', "view_id: 3 a 6\nbootstrap: 0\n")
       expect(seen('transfer_interrupted', 'seqno')).to eq([true, 41])
-      file('mysql/gvwstate.dat', "bootstrap: 1\n")
+      file('mysql/gvwstate.dat', "view_id: 3 a 6\nbootstrap: 1\n")
       expect(seen('transfer_interrupted')).to eq([false])
     end
   end
