@@ -60,7 +60,7 @@ bool finds(const Plans& plans, const std::string& problem, std::uint64_t first =
 
 // A member that is gone for good: nothing but an exclusion helps.
 TEST(WaysOut, AMessageThatDoesNotNameTheCommandIsFound) {
-  EXPECT_TRUE(finds(plans_with("'puppet galera exclude ${title} MEMBER' shows", "look at the documentation, which tells"), "no way out", 70));
+  EXPECT_TRUE(finds(plans_with("'puppet galera exclude ${title} MEMBER' shows", "look at the documentation, which tells"), "no way out", 31));
 }
 
 TEST(WaysOut, ACommandThatNobodyKnowsIsFound) {
