@@ -87,7 +87,7 @@ Message told(std::size_t role, const Word& word, const std::string& local_state 
 }
 
 // A cluster whose registered members (a bit each) were Primary together at kCommon, and have all stopped: the first
-// round has begun, and nobody has held for it. A node without a role has reported the position `highest`.
+// round has begun, and nobody has held for it. The position `highest` was once reported.
 class Stopped : public ClusterRoom {
  public:
   Stopped(unsigned registered, int highest, const Bundle& plans) : ClusterRoom("{}", plans), program_(program_of(plans)) {
@@ -101,8 +101,10 @@ class Stopped : public ClusterRoom {
     each([&](std::size_t role) {
       hear(told(role, {kUuids[1], kCommon, false, Said::primary}, "Synced", static_cast<std::size_t>(std::popcount(registered))));
     });
-    each([&](std::size_t role) { hear(told(role, {kUuids[1], kCommon, false, Said::nothing_in_this_round})); });
-    hear(told(kMembers, {kUuids[1], highest, false, Said::held}));
+    // Other data in between makes the cluster forget which member had `highest`, so that none counts as set back.
+    for (const Word& word : {Word{kUuids[1], highest}, Word{kUuids[2], kCommon}, Word{kUuids[1], kCommon}}) {
+      each([&](std::size_t role) { hear(told(role, {word.uuid, word.seqno, false, Said::nothing_in_this_round})); });
+    }
     waits_ = cluster.states() == std::vector<std::string>{"stopped"} && cluster.variable("round") == "1";
     state_ = cluster.engine().snapshot();
     setup_.plan = "galera::cluster";
