@@ -164,6 +164,12 @@ RSpec.describe 'start-mariadbd' do
       expect(File.read(path('grastate.dat'))).to include(zero)
     end
 
+    it "restores the transfer script's mark if the last start had joined a component" do
+      File.write(path('galera-joining.log'), '')
+      start
+      expect(File.exist?(path('sst_in_progress'))).to be true
+    end
+
     it 'restores the UUID after interrupted DDL, and requests a full transfer at each start until one succeeds' do
       File.write(path('galera-ready'), '')
       expect([start.first, start.first]).to eq([full_transfer, full_transfer])
