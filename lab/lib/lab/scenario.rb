@@ -134,7 +134,7 @@ module Lab
       change(values)
       saved = SavedCluster.new(cluster, Settings.member_names(size))
       if running != values
-        saved.exist? ? saved.restore { declare(values) } : form_and_save(saved, values, anew: running != {})
+        saved.exist? ? saved.restore { declare(values) } : form_and_save(saved, values, fresh: running != {})
       end
       self.class.spoilt = false
       @bootstraps = self.class.bootstraps(cluster.members) # its birth, and what other scenarios made of it
@@ -151,12 +151,16 @@ module Lab
       {} if server.environment.digest == before
     end
 
-    # `anew`: otherwise the usual cluster that is there gets the values.
-    def form_and_save(saved, values, anew:)
-      anew ? fresh_cluster(values) : @bootstraps = self.class.bootstraps(cluster.members)
+    # Without `fresh`, the running cluster gets the values, and is not saved.
+    def form_and_save(saved, values, fresh:)
+      if fresh
+        fresh_cluster(values)
+      else
+        @bootstraps = self.class.bootstraps(cluster.members)
+      end
       expect_ok run_together
       expect_whole
-      saved.save if anew
+      saved.save if fresh
     end
 
     # The members that the scenario speaks of, of the platforms that were chosen, as a scenario left them that passed.

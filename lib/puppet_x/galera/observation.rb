@@ -21,12 +21,11 @@ module PuppetX
         File.read(BOOT_ID).strip
       end
 
-      def initialize(unit:, datadir:, state:, server: Server.new, components: Components.new)
+      def initialize(unit:, datadir:, state:, server: Server.new)
         @unit = unit
         @datadir = datadir
         @state = state
         @server = server
-        @components = components
         @marks = DataMarks.new(datadir)
       end
 
@@ -58,7 +57,7 @@ module PuppetX
       def origin(look, facts)
         stopped = !alive?(look)
         cut_off = stopped || %w[non-Primary Disconnected].include?(facts['cluster_status'])
-        { 'components' => @components.of(facts['state_uuid'], up_to: (facts['seqno'] if stopped)),
+        { 'components' => Components.new.of(facts['state_uuid'], up_to: (facts['seqno'] if stopped)),
           'kept_copies' => KeptCopies.new(@datadir).paths,
           'needs_transfer' => stopped && @marks.needs_transfer?, 'restored' => stopped && @marks.restored?,
           'forced' => cut_off && @marks.forced? }
