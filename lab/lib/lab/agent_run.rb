@@ -70,7 +70,7 @@ module Lab
     def run
       from = Shell.now
       lines = []
-      command = @machine.inside(*LIMIT, @machine.platform.puppet, *ARGUMENTS, *@arguments)
+      command = @machine.inside(*LIMIT, *@machine.puppet, *ARGUMENTS, *@arguments)
       status = Open3.popen2e(*command) do |input, output, thread|
         input.close
         output.each_line do |line|

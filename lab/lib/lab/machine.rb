@@ -10,6 +10,12 @@ module Lab
                      LANG=C.UTF-8 TERM=dumb].freeze
     BOOT_SECONDS = 90
     STOP_SECONDS = 120
+    QUICK_AUTOLOAD = '/usr/local/lib/quick_autoload.rb'
+
+    class << self
+      # Whether Puppet starts as in a watcher's run, with files/quick_autoload.rb.
+      attr_accessor :quick_puppet
+    end
 
     attr_reader :name
 
@@ -152,6 +158,16 @@ module Lab
     def inside(*command)
       init = leader or raise Error, "#{name} is not running; start it with: lab boot #{name}"
       ['nsenter', '-t', init.to_s, '-m', '-u', '-i', '-n', '-p', '-C', '-r', '-w', *ENVIRONMENT, *command.map(&:to_s)]
+    end
+
+    # The command that starts Puppet inside.
+    def puppet
+      return [platform.puppet] unless self.class.quick_puppet && platform.slow_ruby?
+
+      unless File.exist?(File.join(disk, QUICK_AUTOLOAD))
+        write(QUICK_AUTOLOAD, File.read(File.join(Settings.project_dir, 'files/quick_autoload.rb')))
+      end
+      ['env', "RUBYOPT=-r#{QUICK_AUTOLOAD}", platform.puppet]
     end
 
     def try(*command, input: nil)

@@ -119,7 +119,7 @@ module Lab
     end
 
     def galera(action, *arguments)
-      execute(@server, 'puppet', 'galera', action, Settings::CLUSTER, *arguments)
+      execute(@server, *@server.puppet, 'galera', action, Settings::CLUSTER, *arguments)
     end
 
     def execute(machine, *command)

@@ -14,6 +14,11 @@ module Lab
       imitation ? '/opt/puppetlabs/bin/puppet' : 'puppet'
     end
 
+    # Ruby 3.1: see files/quick_autoload.rb.
+    def slow_ruby?
+      suite == 'bookworm' && !imitation
+    end
+
     # Where pluginsync puts what modules bring.
     def plugindir
       File.join(File.dirname(statedir), 'lib')

@@ -54,6 +54,7 @@ module Lab
     def call
       FileUtils.rm_rf(log_dir)
       FileUtils.mkdir_p(log_dir)
+      Machine.quick_puppet = true
       instance_exec(&@body)
       nil
     rescue Failed, Error => e
@@ -97,7 +98,11 @@ module Lab
     end
 
     # Whether the catalog has to install MariaDB; said before the members are made, where a scenario is about that.
-    attr_writer :from_nothing
+    # Its agents start exactly as a user's do.
+    def from_nothing=(wanted)
+      @from_nothing = wanted
+      Machine.quick_puppet = !wanted
+    end
 
     # Members with new disks, and an orchestrator that knows of none. `values` go to site.pp. Where a scenario is not
     # about platforms, they are those that lab/scenarios was given.

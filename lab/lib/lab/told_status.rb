@@ -34,7 +34,8 @@ module Lab
     # The same with the command, which takes a second.
     def complaint_of_command
       overview = one_overview or return
-      code = @cluster.server.machine.try('puppet', 'galera', 'status', Settings::CLUSTER).status
+      machine = @cluster.server.machine
+      code = machine.try(*machine.puppet, 'galera', 'status', Settings::CLUSTER).status
       later = one_overview or return
       codes = [overview, later].map { |one| EXIT_CODES.fetch(one['health'], NOT_HEALTHY) }
       "`puppet galera status` ends with #{code} where the cluster is #{later['health']}" unless codes.include?(code)

@@ -37,7 +37,7 @@ module Lab
     # On the Puppet Server's host, as its operator does.
     def galera(*words)
       note "puppet galera #{words.join(' ')}"
-      result = server.machine.try('puppet', 'galera', *words)
+      result = server.machine.try(*server.machine.puppet, 'galera', *words)
       File.write(File.join(log_dir, "galera-#{words.first}-#{words.length}.log"), result.out + result.err)
       result
     end
