@@ -33,7 +33,8 @@ class Watched : public Room {
   [[nodiscard]] boost::json::value overview() {
     std::string text;
     for (const auto& [name, about] : heard) {
-      text += (text.empty() ? "" : ", ") + std::string(R"({"__ptype": "Process", "certname": ")") + name + R"(", "resource": "Galera::Host[m]", "plan": null}, )" + about;
+      text += (text.empty() ? "" : ", ") + std::string(R"({"__ptype": "Process", "certname": ")") + name + R"(", "resource": ")" +
+              (name == "garb" ? "Galera::Arbitrator[a]" : "Galera::Host[m]") + R"(", "plan": null}, )" + about;
     }
     const auto answer = this->cluster.engine().ask("overview", {value_of(R"({"__ptype": "Hash", "__pvalue": [)" + text + "]}")});
     if (!answer) {
@@ -378,6 +379,34 @@ TEST_F(Overview, MembersThatServeApartAreTold) {
   sees("db3", R"({"server": "running", "sql": "ok", "cluster_status": "Primary", "local_state": "Synced", "cluster_size": 1})");
   EXPECT_EQ(health(), "degraded");
   EXPECT_THAT(problems(), ElementsAre("only 1 of 3 members that serve are together"));
+}
+
+// Two members with data, and garbd.
+class OverviewWithArbitrator : public Watched<ClusterRoom> {
+ protected:
+  OverviewWithArbitrator() {
+    for (const char* name : {"db1", "db2"}) add(name);
+    members["garb"] = std::make_unique<Actor>(shipped_bundle("galera::arbitrator"), "Galera::Arbitrator[a]",
+                                              R"({"cluster": "c", "host": "garb", "address": "10.0.0.9"})", "garb");
+    exchange(members.at("garb")->start(), "garb");
+    exchange(members.at("garb")->step(EventPosted{"install_complete", {}, "Event[install_complete]"}), "garb");
+    catalog_is_done("garb");
+    for (const char* name : {"garb", "db2", "db1", "db2", "garb"}) apply(name);
+    for (const char* name : {"db1", "db2"}) sees(name, kSynced);
+    sees("garb", R"({"server": "running", "sql": "none"})");
+  }
+};
+
+// After an orderly stop of all members garbd stays Primary alone, and does not look for them again.
+TEST_F(OverviewWithArbitrator, OneThatRunsOutsideTheComponentIsReportedAndRunsItsAgent) {
+  EXPECT_EQ(health(), "healthy");
+  EXPECT_THAT(called(), IsEmpty());
+  for (const char* name : {"db1", "db2"}) {
+    sees(name, R"({"server": "running", "sql": "ok", "cluster_status": "Primary", "local_state": "Synced", "cluster_size": 2})");
+  }
+  EXPECT_EQ(health(), "degraded");
+  EXPECT_THAT(advice("problems"), ElementsAre(AllOf(HasSubstr("garb runs, but is not in the members' component"), HasSubstr("'puppet agent -t'"))));
+  EXPECT_THAT(called(), ElementsAre("garb"));
 }
 
 // What watchers see changes nothing: the same state, byte for byte.
