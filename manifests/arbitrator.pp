@@ -23,6 +23,7 @@
 #   The name of the arbitrator in the cluster.
 # @param address
 #   The host name, IPv4 or IPv6 address at which the members reach it, without a port.
+#   Default: the node's IPv4 address (the fact `networking.ip`), or else its IPv6 address (`networking.ip6`).
 # @param orchestrator_url
 #   The URL of the orchestrator. Default: port 8146 of the node's Puppet Server, or of the first one in `server_list`.
 #   All members of a cluster must use the same orchestrator.

@@ -19,6 +19,7 @@
 #   The name of the member in the cluster.
 # @param address
 #   The host name, IPv4 or IPv6 address at which the other members reach this one, without a port.
+#   Default: the node's IPv4 address (the fact `networking.ip`), or else its IPv6 address (`networking.ip6`).
 # @param orchestrator_url
 #   The URL of the orchestrator. Default: port 8146 of the node's Puppet Server, or of the first one in `server_list`.
 #   All members of a cluster must use the same orchestrator.
@@ -39,7 +40,8 @@
 #   The path of the Galera library. Default: `wsrep_provider` of the class `galera`.
 # @param wsrep_provider_options
 #   Options of the Galera library, such as `gcache.size=1G;gcs.fc_limit=64`. The options for TLS are added to them. Do
-#   not set this variable in an option file of your own, because that would replace them all.
+#   not set this variable in an option file of your own, because that would replace them all. A change restarts nothing,
+#   and takes effect at the next start of each member.
 # @param sst_tls
 #   Whether state transfers are encrypted in a cluster with `replication_tls`. Default: only those by mariabackup.
 #   With `true`, rsync uses stunnel and needs the package stunnel4 on every member.

@@ -12,7 +12,8 @@
 # the configuration or of a cluster reloads the daemon without interrupting connections; a new program restarts it.
 #
 # @param listen
-#   The address and port for agents. `[::]:8146` accepts IPv6 and IPv4 and is the default on hosts without IPv4.
+#   The address and port for agents. Default: `0.0.0.0:8146`, or `[::]:8146` on hosts without IPv4. The latter accepts
+#   IPv6 and IPv4.
 # @param status_listen
 #   The address and port for status and metrics without TLS. Keep it on a loopback address.
 # @param certname

@@ -1,6 +1,6 @@
 # @summary The service that keeps the orchestrator informed of this member between agent runs.
 #
-# `galera-watch` looks at the database server or the arbitrator every second, and whenever systemd reports a change. When
+# `galera-watch` checks the database server or the arbitrator every second, and whenever systemd reports a change. When
 # the orchestrator asks for it, the service starts an ordinary agent run, never two at once, and none while Puppet is
 # disabled. It decides nothing about the cluster, and the cluster needs none of it: without the service, a member is seen
 # only in its agent runs.
@@ -16,8 +16,8 @@
 #   Whether the service starts agent runs. With `false` it only informs the orchestrator, and members that need a run wait
 #   for their regular one.
 # @param health_port
-#   The TCP port for health checks, usually 9200. The answer has the status 200 if the member is Synced, otherwise 503.
-#   Default: no health checks.
+#   The TCP port for health checks, usually 9200. The answer has the status 200 if the member is Synced and accepts
+#   new clients, otherwise 503. Default: no health checks.
 # @param available_when_donor
 #   Whether the answer is 200 also while the member is a donor or desynced.
 # @param available_when_read_only
