@@ -121,15 +121,17 @@ module Lab
       expect complaint.nil?, "the status is not true: #{complaint}"
     end
 
-    # What members run with from now on. Nobody goes on with them who wants the usual.
+    # What members run with from now on. Nobody goes on with them who wants the usual. Once watchers start runs,
+    # they do so for the rest of the scenario.
     def change(values)
-      self.class.runs_with = values
+      @watched ||= values >= WATCHED
+      self.class.runs_with = @watched ? WATCHED.merge(values) : values
       declare(values)
     end
 
     # What site.pp looks up; the rest is as usual.
     def declare(values = {})
-      server.environment.write({ 'cluster_size' => size }.merge(values))
+      server.environment.write({ 'cluster_size' => size }.merge(@watched ? WATCHED : {}, values))
     end
 
     # A whole cluster that runs with these values: the one that is there, a saved one, or a new one, which is saved.
@@ -175,7 +177,11 @@ module Lab
 
     def run_together
       note 'puppet agent -t on all members at the same time'
-      keep(cluster.run(cluster.members, *lock_arguments)).tap { expect_told }
+      run_on(cluster.members).tap { expect_told }
+    end
+
+    def run_on(machines)
+      keep(cluster.run(machines, *lock_arguments))
     end
 
     # With a block: called with each line of output as it comes, while the agent runs.
@@ -185,7 +191,7 @@ module Lab
     end
 
     def lock_arguments
-      self.class.runs_with.to_h >= WATCHED ? AgentRun::BESIDE_WATCHER : []
+      @watched ? AgentRun::BESIDE_WATCHER : []
     end
 
     def keep(outcomes)

@@ -30,6 +30,12 @@ module Lab
       keep_ledger(&block)
     end
 
+    # The same with the module's default: watchers start agent runs.
+    def with_watchers(&block)
+      formed_cluster(WATCHED)
+      keep_ledger(&block)
+    end
+
     # The same as in production: an application's transactions, and watchers that start agent runs.
     def with_workload(&block)
       formed_cluster(WATCHED)
@@ -134,11 +140,15 @@ module Lab
 
     # The same without a run by hand.
     def expect_back_by_itself(ledger, restarts:)
+      wait_until_restored
+      ledger.wait_for_rows(5)
+      expect_whole(restarts: restarts)
+    end
+
+    def wait_until_restored
       Shell.wait_until('the watchers to restore the cluster', seconds: MENDED_SECONDS, every: 0.5) do
         Status.whole?(cluster.members)
       end
-      ledger.wait_for_rows(5)
-      expect_whole(restarts: restarts)
     end
 
     # Runs that cannot bring the cluster back: they are well, start nothing, and say whom they wait for. `broken`: a

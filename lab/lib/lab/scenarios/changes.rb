@@ -57,7 +57,7 @@ end
 
 Lab::Scenario.define 'rolling-restart',
                      'a refreshed service restarts member by member, and rows are written all the time' do
-  with_ledger do |ledger|
+  with_watchers do |ledger|
     ledger.wait_for_rows(10)
     before = database_pids
     change('extra_settings' => 'max_connections = 222')
@@ -73,7 +73,7 @@ Lab::Scenario.define 'rolling-restart',
 end
 
 Lab::Scenario.define 'rolling-settings', 'another parameter of the member restarts them by turns' do
-  with_ledger do |ledger|
+  with_workload do |ledger|
     ledger.wait_for_rows(10)
     before = database_pids
     change('member_parameters' => { 'override_options' => { 'mysqld' => { 'max_connections' => 333 } } })
@@ -84,7 +84,7 @@ Lab::Scenario.define 'rolling-settings', 'another parameter of the member restar
 end
 
 Lab::Scenario.define 'rolling-upgrade', 'a newer package of the database server: members are upgraded by turns' do
-  with_ledger do |ledger|
+  with_watchers do |ledger|
     ledger.wait_for_rows(10)
     offer_newer_package
     before = database_pids
@@ -144,7 +144,7 @@ Lab::Scenario.define 'last-one-leaves',
 end
 
 Lab::Scenario.define 'replaced-under-another-name', 'a dead member is excluded, and another one takes its role' do
-  with_ledger do |ledger|
+  with_watchers do |ledger|
     ledger.wait_for_rows(10)
     cut(member(3))
     decide('exclude', member(3), '--yes', losing: /db3/)

@@ -7,7 +7,7 @@ require 'json'
 module Lab
   # Helpers of these scenarios.
   class Scenario
-    WITH_HEALTH_PORT = { 'galera::watcher::health_port' => 9200 }.freeze
+    WITH_HEALTH_PORT = WATCHED.merge('galera::watcher::health_port' => 9200).freeze
     HEALTH_CHECK = 'exec 3<>/dev/tcp/127.0.0.1/9200; printf "GET / HTTP/1.0\r\n\r\n" >&3; head -n 1 <&3'
     ORDERS = 'CREATE DATABASE IF NOT EXISTS probe; ' \
              'CREATE TABLE IF NOT EXISTS probe.orders (id INT AUTO_INCREMENT PRIMARY KEY, note TEXT)'
@@ -16,11 +16,7 @@ module Lab
     private
 
     def cluster_with_health_port
-      unless as_wanted? && self.class.runs_with == WITH_HEALTH_PORT && Status.whole?(cluster.members)
-        formed_cluster
-        change(WITH_HEALTH_PORT)
-        expect_ok run_together
-      end
+      formed_cluster(WITH_HEALTH_PORT)
       execute_sql(member(1), ORDERS)
       await_healthy
     end

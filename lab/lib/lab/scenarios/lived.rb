@@ -95,14 +95,13 @@ module Lab
 end
 
 Lab::Scenario.define 'power-cut-in-ddl', 'power fails everywhere during ALTER TABLE: the same cluster comes back' do
-  formed_cluster
+  formed_cluster(Lab::Scenario::WATCHED)
   create_orders(20_000)
   uuid = state_uuid
   start_long_alter
   cut(*cluster.members)
   boot(*cluster.members)
-  expect_ok run_together
-  run_until_settled
+  wait_until_restored
   expect_whole(restarts: 1..1)
   expect cluster.state_uuids == [uuid], "the state UUID was #{uuid}, and is #{cluster.state_uuids}"
   expect_orders(1..20_000)
@@ -206,7 +205,7 @@ Lab::Scenario.define 'backup-named-later', 'a backup is restored and the agents 
 end
 
 Lab::Scenario.define 'all-reverted', 'all machines are reverted to snapshots: status says so, and outages still end' do
-  formed_cluster
+  formed_cluster(Lab::Scenario::WATCHED)
   create_orders(1)
   state = Lab::Scenario::MACHINE_STATE.join(' ')
   on_stopped_disks("tar --numeric-owner -Scf root/snapshot.tar #{state}")

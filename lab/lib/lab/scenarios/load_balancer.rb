@@ -3,7 +3,7 @@
 require_relative '../balanced_client'
 
 Lab::Scenario.define 'load-balancer', 'members restart by turns behind HAProxy: a client hardly notices' do
-  formed_cluster
+  formed_cluster(Lab::Scenario::WATCHED)
   change('galera::watcher::health_port' => 9200)
   expect_ok run_together
   client = Lab::BalancedClient.new(server.machine, cluster.members, log_dir)

@@ -22,7 +22,7 @@ module Lab
       runs = expect_databases_untouched do
         declare('member_parameters' => { 'wait' => SHORT_WAIT })
         note "puppet agent -t on #{names(machines)}"
-        keep(cluster.run(machines))
+        run_on(machines)
       end
       expect_ok runs
       runs
@@ -39,7 +39,7 @@ module Lab
 end
 
 Lab::Scenario.define 'partition-of-three', 'one is cut off: the others go on, it waits and comes back by itself' do
-  with_ledger do |ledger|
+  with_workload do |ledger|
     majority = [member(1), member(2)]
     runs = []
     split(majority, [member(3)]) do

@@ -71,7 +71,8 @@ Lab::Scenario.define 'power-cut-loses-unsynced', 'a power cut keeps synced files
 end
 
 Lab::Scenario.define 'power-cut-with-binary-logs', 'power fails everywhere right after a commit: the row is there' do
-  fresh_cluster('member_parameters' => { 'override_options' => { 'mysqld' => { 'log_bin' => 'mysql-bin' } } })
+  binary_logs = { 'override_options' => { 'mysqld' => { 'log_bin' => 'mysql-bin' } } }
+  fresh_cluster(Lab::Scenario::WATCHED.merge('member_parameters' => binary_logs))
   expect_ok run_together
   expect_whole
   member(1).run('mariadb', '--execute', 'CREATE TABLE shop.paid (id INT PRIMARY KEY)')
@@ -83,7 +84,7 @@ Lab::Scenario.define 'power-cut-with-binary-logs', 'power fails everywhere right
     cut(*cluster.members)
     sql.close
     boot(*cluster.members)
-    expect_ok run_together
+    wait_until_restored
     expect_whole(restarts: 0..1)
     found = cluster.members.map { |machine| Lab::Status.query(machine, 'SELECT COUNT(*) FROM shop.paid').to_i }
     expect found.all?(id), "#{id} rows were acknowledged, and the members have #{found}"

@@ -12,11 +12,6 @@ module Lab
 
     private
 
-    def with_watchers(&block)
-      formed_cluster(WATCHED)
-      keep_ledger(&block)
-    end
-
     # systemd skips the daemon if its turn comes before another run has the lock. So the outcome is not left to a race.
     def enable_daemon_behind_lock(machine)
       lock = machine.run('puppet', 'config', 'print', 'agent_catalog_run_lockfile').strip
