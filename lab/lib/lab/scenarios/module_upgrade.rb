@@ -20,17 +20,19 @@ module Lab
       FileUtils.cp_r(parts.select { |part| File.exist?(part) }, dir)
       plans = Dir.glob(File.join(dir, 'plans', '**', '*.plan'))
       expect !plans.empty?, 'the module has no plans to change'
-      plans.each { |plan| File.write(plan, other_plan(File.read(plan), version)) }
+      referenced = plans.flat_map { |plan| File.read(plan).scan(/^ *action \w+ unless (.*)/) }.join(' ').scan(/\w+/)
+      plans.each { |plan| File.write(plan, other_plan(File.read(plan), version, referenced)) }
       built = Shell.run(File.join(Settings.project_dir, 'tools/build-release'),
                         '--module', dir, '--version', version, '--output', log_dir)
       Release.new(built.lines.last.chomp)
     end
 
-    def other_plan(text, version)
+    # Actions that others refer to keep their names.
+    def other_plan(text, version, referenced)
       suffix = version.tr('.', '_')
       additions = "\n  Integer $#{added_variable(version)} = 1\n  queue Integer also_added_in_#{suffix}\n"
       text.sub(/^plan [^{]*\{/) { |opening| opening + additions }
-          .sub(/^( *action )(\w+)/) { "#{Regexp.last_match(1)}#{Regexp.last_match(2)}_of_#{suffix}" }
+          .sub(/^ *action \K\w+/) { |name| referenced.include?(name) ? name : "#{name}_of_#{suffix}" }
     end
 
     def added_variable(version)
