@@ -7,6 +7,7 @@
 # `cluster_name`: `wsrep_cluster_name` of the running members, if known; an adopted cluster keeps its name.
 # `given_up`: members, by certname, whose data with that state UUID may be replaced.
 # `shared`: members, by certname, that were down when the cluster was started.
+# `full_reports`: the cluster accepts all fields of `Galera::Report`; an orchestrator of release 0.1.0 does not.
 type Galera::Outlook = Struct[{
   primaries              => Array[String[1]],
   Optional[welcome]      => Hash[String[1], String],
@@ -15,6 +16,7 @@ type Galera::Outlook = Struct[{
   Optional[cluster_name] => Optional[String[1]],
   Optional[given_up]     => Hash[String[1], String[1]],
   Optional[shared]       => Hash[String[1], Galera::Shared],
+  Optional[full_reports] => Boolean,
   obstacle               => Optional[Struct[{
     for  => String[1],
     risk => String[1],

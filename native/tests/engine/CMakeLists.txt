@@ -10,5 +10,6 @@ plan_test(engine PARTS 4
           early_choice_test.cc
           later_version_test.cc
           leaving_test.cc
+          mixed_releases_test.cc
           overview_test.cc
   DEPENDS engine orchestrator_sqlite simulator)

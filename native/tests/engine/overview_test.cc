@@ -409,6 +409,19 @@ TEST_F(OverviewWithArbitrator, OneThatRunsOutsideTheComponentIsReportedAndRunsIt
   EXPECT_THAT(called(), ElementsAre("garb"));
 }
 
+// Only a decision helps then, and advice to run agents would hide that.
+TEST_F(Overview, MembersThatHaveReportedAndWaitAreNotToRunTheirAgents) {
+  for (const char* name : {"db1", "db2", "db3"}) databases[name].synced = false;
+  comes_back("db1", kOne, 50);
+  comes_back("db2", kOne, 100);
+  comes_back("db3", kOne, 100);
+  apply_all();
+  for (const char* name : {"db1", "db2", "db3"}) sees(name, kHeld);
+  ASSERT_THAT(cluster.states(), ElementsAre("stopped"));
+  ASSERT_THAT(called(), IsEmpty());
+  EXPECT_THAT(advice("problems"), testing::Each(HasSubstr("what the cluster waits for")));
+}
+
 // What watchers see changes nothing: the same state, byte for byte.
 TEST_F(Overview, ToAskChangesNothing) {
   const auto before = cluster.engine().snapshot();
