@@ -21,6 +21,8 @@ struct Bounds {
   std::uint8_t ddls = 0;                             // power fails everywhere during DDL
   std::uint8_t splits = 0;                           // a cut-off member is made Primary by hand, takes a row and loses power
   std::uint8_t restores = 0;                         // all servers are stopped, and a backup is restored on one
+  std::uint8_t kills = 0;                            // a server is stopped, is killed or leaves the cluster, and its machine stays up
+  std::uint8_t transfers = 0;                        // a server joins by a full state transfer that takes a while
   std::uint8_t breaks = 0;                           // a run ends though something is on its way
   std::uint8_t delays = 0;                           // what takes long is faster than a message
   std::uint8_t surprises = kAny;                     // trouble comes while messages are on their way
@@ -31,9 +33,9 @@ struct Bounds {
   // members are all off.
   std::uint8_t formed = 0;
 
-  [[nodiscard]] bool any_trouble() const { return outages + cuts + exclusions + losses + disks + forgets + ddls + splits + restores + breaks + rows > 0; }
+  [[nodiscard]] bool any_trouble() const { return outages + cuts + exclusions + losses + disks + forgets + ddls + splits + restores + kills + transfers + breaks + rows > 0; }
   // By their names.
-  [[nodiscard]] std::array<std::pair<std::string_view, std::uint8_t>, 17> all() const;
+  [[nodiscard]] std::array<std::pair<std::string_view, std::uint8_t>, 19> all() const;
   [[nodiscard]] std::uint8_t* find(std::string_view name);
 };
 

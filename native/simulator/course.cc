@@ -12,9 +12,9 @@ namespace {
 
 using explore::Fault;
 
-constexpr std::array<std::string_view, 22> kMoves{"begin_run", "hear", "apply",     "wait",       "end_run", "power_on",   "go_on",     "tell",      "write",
+constexpr std::array<std::string_view, 24> kMoves{"begin_run", "hear", "apply",     "wait",       "end_run", "power_on",   "go_on",     "tell",      "write",
                                                   "catch_up",  "outage", "cut",     "cut_after",  "cut_within", "exclude", "lose_store", "lose_disk", "start_over", "forget",
-                                                  "ddl", "split", "restore"};
+                                                  "ddl", "split", "restore", "end_server", "slow_transfer"};
 
 std::vector<std::string_view> words_of(std::string_view line) {
   line = line.substr(0, line.find('#'));

@@ -37,9 +37,6 @@ std::string installation_name(std::size_t i, std::uint64_t number) {
   return "installation-" + std::to_string(i + 1) + "-" + std::to_string(number);
 }
 
-Value optional_text(const std::optional<std::string>& text) { return text ? Value::string(*text) : Value::undef(); }
-Value known_text(const std::string& text) { return text.empty() ? Value::undef() : Value::string(text); }
-
 }  // namespace
 
 FakeGalera::FakeGalera(World& world, std::size_t members) : world_(world), nodes_(members) {
@@ -139,55 +136,30 @@ std::set<std::size_t> FakeGalera::component() const {
   for (const auto i : view_) {
     if (nodes_[i].phase == Phase::running) there.insert(i);
   }
-  const bool whole = there.size() == view_.size();
-  return whole || there.size() * 2 > view_.size() ? there : std::set<std::size_t>();
-}
-
-bool FakeGalera::answers(std::size_t i) const {
-  const Phase phase = nodes_[i].phase;
-  return phase == Phase::running || phase == Phase::disconnected || phase == Phase::alone;
+  return has_quorum(there.size(), view_.size()) ? there : std::set<std::size_t>();
 }
 
 bool FakeGalera::synced(std::size_t i) const { return component().contains(i); }
 
+MemberState FakeGalera::state(std::size_t i) const {
+  const Node& node = nodes_[i];
+  using Seen = MemberState::Phase;
+  return {.phase = node.phase == Phase::stopped        ? Seen::stopped
+                   : node.phase == Phase::joining      ? Seen::starting
+                   : node.phase == Phase::alone        ? Seen::standalone
+                   : node.phase == Phase::disconnected ? Seen::disconnected
+                   : synced(i)                         ? Seen::synced
+                                                       : Seen::non_primary,
+          .installed = node.installed, .held = !node.released, .user_data = node.user_data, .snapshot = node.snapshot,
+          .needs_transfer = node.gives_up_all && node.uuid,
+          .state_uuid = node.uuid.value_or(""), .seqno = node.seqno, .seqno_at_start = node.own_seqno,
+          .cluster_size = component().size(), .last_view = node.last_view, .companions = node.companions,
+          .boot_id = boot_id(i), .incarnation = node.installation, .data_incarnation = node.synced_as, .started_by = node.started_by};
+}
+
 Value FakeGalera::observe(std::size_t i, const std::string& run) {
-  Node& node = nodes_[i];
-  const bool primary = synced(i);
-  if (primary) node.synced_as = node.installation;
-  const bool running = node.phase != Phase::stopped;
-  HashBuilder data;
-  data.set("running", Value::boolean(running));
-  data.set("unit_state", Value::string(answers(i) ? "active" : running ? "activating" : "inactive"));
-  data.set("sql", Value::string(answers(i) ? "ok" : "none"));
-  data.set("cluster_status", primary                              ? Value::string("Primary")
-                             : node.phase == Phase::running      ? Value::string("non-Primary")
-                             : answers(i)                        ? Value::string("Disconnected")
-                                                                 : Value::undef());
-  data.set("local_state", primary                         ? Value::string("Synced")
-                          : answers(i) ? Value::string("Initialized")
-                                       : Value::undef());
-  data.set("cluster_size",
-           primary ? Value::integer(static_cast<std::int64_t>(component().size())) : Value::undef());
-  data.set("replication", answers(i) && node.phase != Phase::alone ? Value::string("tls") : Value::undef());
-  data.set("started_by", running ? known_text(node.started_by) : Value::undef());
-  data.set("state_uuid", optional_text(node.uuid));
-  data.set("seqno", Value::integer(node.seqno));
-  data.set("own_seqno", Value::integer(running ? node.own_seqno : node.seqno));
-  data.set("safe_to_bootstrap", Value::boolean(false));
-  data.set("user_data", Value::boolean(node.user_data));
-  data.set("snapshot", node.snapshot ? Value::string("sha256-of-the-snapshot") : Value::undef());
-  data.set("transfer_interrupted", Value::boolean(false));
-  data.set("held", Value::boolean(!node.released));
-  data.set("boot_id", Value::string(boot_id(i)));
-  data.set("run", Value::string(run));
-  data.set("last_view", node.last_view == 0 ? Value::undef() : Value::integer(static_cast<std::int64_t>(node.last_view)));
-  std::vector<Value> companions;
-  for (const auto& one : node.companions) companions.push_back(Value::string(one));
-  data.set("companions", companions.empty() ? Value::undef() : Value::array(std::move(companions)));
-  data.set("incarnation", Value::string(node.installation));
-  data.set("data_incarnation", known_text(node.synced_as));
-  data.set("installed", Value::boolean(node.installed));
-  return data.build();
+  if (synced(i)) nodes_[i].synced_as = nodes_[i].installation;
+  return observation(state(i), run);
 }
 
 void FakeGalera::bootstrap(std::size_t i, const Grant& given, Done done) {
@@ -438,18 +410,8 @@ void FakeGalera::watch(std::size_t i, std::uint64_t boots, Instant until, std::s
 }
 
 Value FakeGalera::outcome(std::size_t i, const std::string& grant, bool started) {
-  const Node& node = nodes_[i];
-  const auto seen = observe(i, "");
-  HashBuilder data;
-  if (!grant.empty()) data.set("grant", Value::string(grant));
-  data.set("started", Value::boolean(started));
-  data.set("synced", Value::boolean(synced(i)));
-  data.set("failed", Value::boolean(node.phase == Phase::stopped));
-  data.set("reason", node.reason.empty() ? Value::undef() : Value::string(node.reason));
-  for (const char* name : {"cluster_status", "local_state", "cluster_size", "state_uuid"}) {
-    data.set(name, *seen.as_hash().find(name));
-  }
-  return data.build();
+  if (synced(i)) nodes_[i].synced_as = nodes_[i].installation;
+  return start_result(state(i), grant, started, nodes_[i].reason);
 }
 
 void FakeGalera::crash(std::size_t i) {

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "simulator/member_state.h"
 #include "simulator/world.h"
 
 namespace plan::simulator {
@@ -76,6 +77,7 @@ class FakeGalera {
   [[nodiscard]] std::int64_t position(std::size_t i) const { return nodes_[i].seqno; }
   [[nodiscard]] std::size_t newest() const;          // the member with the newest data, wherever it is
 
+  [[nodiscard]] MemberState state(std::size_t i) const;
   [[nodiscard]] bool running(std::size_t i) const { return nodes_[i].phase != Phase::stopped; }
   [[nodiscard]] bool in_service(std::size_t i) const { return nodes_[i].phase == Phase::alone; }
   [[nodiscard]] bool synced(std::size_t i) const;
@@ -124,7 +126,6 @@ class FakeGalera {
   };
 
   [[nodiscard]] std::set<std::size_t> component() const;   // who is Primary now
-  [[nodiscard]] bool answers(std::size_t i) const;           // by SQL
   [[nodiscard]] std::string boot_id(std::size_t i) const;
   void begin(std::size_t i);
   [[nodiscard]] bool misspelt(std::size_t i) const;          // a setting: the server refuses to start

@@ -17,6 +17,7 @@
 
 #include "simulator/explore_command.h"
 #include "simulator/scenario.h"
+#include "simulator/transitions.h"
 #include "simulator/ways_out.h"
 
 namespace {
@@ -30,6 +31,7 @@ constexpr std::string_view kUsage = R"(plan-simulator: a cluster forms in one pr
   plan-simulator --ways-out [--seeds N] [--first SEED] [--members N] [--jobs N] [--module DIR]
   plan-simulator --seed SEED [--ways-out] [--trace] [--record FILE]
   plan-simulator --explore …     every course of events in a small world: --explore --help
+  plan-simulator --transitions   lists the transitions in a reports.jsonl of lab/outages, read from standard input
 
   --seeds N      this many seeds, from --first on (default 100, from 1)
   --seed SEED    only this one
@@ -214,6 +216,16 @@ int simulate(const Arguments& arguments) {
   return whole && counts.failed == 0 ? 0 : 1;
 }
 
+int list_transitions() {
+  const auto found = plan::simulator::recorded_transitions(std::cin);
+  if (!found) {
+    std::cerr << "plan-simulator: " << found.error().message << "\n";
+    return 1;
+  }
+  for (const std::string& transition : *found) std::cout << transition << "\n";
+  return 0;
+}
+
 }  // namespace
 
 int main(int count, char** values) {
@@ -222,6 +234,7 @@ int main(int count, char** values) {
     std::cout << kUsage;
     return 0;
   }
+  if (given.size() == 1 && given[0] == "--transitions") return list_transitions();
   if (!given.empty() && given[0] == "--explore") {
     const auto begin = std::chrono::steady_clock::now();
     return plan::simulator::explore_command({given.begin() + 1, given.end()}, [begin] {

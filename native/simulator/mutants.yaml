@@ -192,3 +192,9 @@
   file: plans/cluster/outage.plan
   text: "} elsif !restored_members().empty {"
   instead: "} elsif false {"
+
+- mistake: a member whose state transfer was interrupted may not join again
+  world: members=2 outages=0 kills=2 transfers=1 rows=0 formed=1 runs=1 surprises=0
+  file: plans/cluster/outlook.plan
+  text: "interrupted($one.report) or without_data($one.report) or"
+  instead: "without_data($one.report) and !interrupted($one.report) or"

@@ -6,14 +6,9 @@
 #include "base/assert.h"
 
 namespace plan::simulator {
-namespace {
 
 using values::HashBuilder;
 using values::Value;
-
-Value known_text(const std::string& text) { return text.empty() ? Value::undef() : Value::string(text); }
-
-}  // namespace
 
 Servers::Servers(std::size_t members) : size_(static_cast<std::uint8_t>(members)) {
   PLAN_ASSERT(members > 0 && members <= kMostMembers);
@@ -50,7 +45,21 @@ Members Servers::component() const {
   for (std::size_t i = 0; i < size_; ++i) {
     if (has(view_, i) && all_[i].phase == Server::Phase::running) there |= only(i);
   }
-  return there == view_ || std::popcount(there) * 2 > std::popcount(view_) ? there : Members{0};
+  const auto count = [](unsigned members) { return static_cast<std::size_t>(std::popcount(members)); };
+  return has_quorum(count(there | receivers()), count(view_)) ? there : Members{0};
+}
+
+Members Servers::receivers() const {
+  Members those = 0;
+  for (std::size_t i = 0; i < size_; ++i) {
+    if (all_[i].phase == Server::Phase::receiving) those |= only(i);
+  }
+  return those;
+}
+
+Members Servers::donor() const {
+  const Members there = receivers() == 0 ? Members{0} : component();
+  return there == 0 ? there : only(static_cast<std::size_t>(std::countr_zero(there)));
 }
 
 bool Servers::other_rows(Members among) const {
@@ -87,6 +96,8 @@ bool Servers::configure(std::size_t i, std::uint32_t text, Members peers) {
 void Servers::stop(std::size_t i) {
   Server& one = all_[i];
   if (one.phase == Server::Phase::stopped) return;
+  if (one.phase == Server::Phase::receiving) return crash(only(i));
+  if (has(donor(), i)) crash(receivers());
   const bool primary = synced(i);
   one.phase = Server::Phase::stopped;
   one.own_seqno = -1;
@@ -98,50 +109,38 @@ void Servers::stop(std::size_t i) {
 }
 
 bool Servers::hold(std::size_t i) {
-  if (synced(i)) return false;
+  if (synced(i) || has(receivers(), i)) return false;
   const bool changes = all_[i].released || all_[i].phase != Server::Phase::stopped;
   stop(i);
   all_[i].released = false;
   return changes;
 }
 
-Value Servers::observe(std::size_t i, Name run) {
-  Server& one = all_[i];
-  const bool primary = synced(i);
-  if (primary) one.synced_as = one.disk;
-  const bool runs = one.phase != Server::Phase::stopped, answers = one.phase == Server::Phase::running;
-  HashBuilder data;
-  data.set("running", Value::boolean(runs));
-  data.set("unit_state", Value::string(answers ? "active" : runs ? "activating" : "inactive"));
-  data.set("sql", Value::string(answers ? "ok" : "none"));
-  data.set("cluster_status", primary ? Value::string("Primary") : answers ? Value::string("non-Primary") : Value::undef());
-  data.set("local_state", primary ? Value::string("Synced") : answers ? Value::string("Initialized") : Value::undef());
-  data.set("cluster_size", primary ? Value::integer(std::popcount(component())) : Value::undef());
-  data.set("replication", answers ? Value::string("tls") : Value::undef());
-  data.set("started_by", runs ? known_text(one.started_by.text(Thing::run)) : Value::undef());
-  data.set("state_uuid", one.history == 0 ? Value::undef() : Value::string("uuid-" + std::to_string(one.history)));
-  data.set("seqno", Value::integer(one.seqno));
-  data.set("own_seqno", Value::integer(runs ? one.own_seqno : one.seqno));
-  data.set("safe_to_bootstrap", Value::boolean(false));
-  data.set("user_data", Value::boolean(one.installed));
-  data.set("snapshot", one.installed ? Value::string("sha256-of-the-snapshot") : Value::undef());
-  data.set("transfer_interrupted", Value::boolean(false));
-  data.set("needs_transfer", Value::boolean(!runs && one.gives_up_all));
-  data.set("forced", Value::boolean(one.forced));
-  data.set("restored", Value::boolean(one.restored));
-  data.set("held", Value::boolean(!one.released));
-  data.set("boot_id", Value::string(one.boot.text(Thing::boot)));
-  data.set("run", Value::string(run.text(Thing::run)));
-  data.set("last_view", one.last_view == 0 ? Value::undef() : Value::integer(std::popcount(one.last_view)));
-  std::vector<Value> companions;
+MemberState Servers::state(std::size_t i) const {
+  const Server& one = all_[i];
+  using Seen = MemberState::Phase;
+  std::vector<std::string> companions;
   for (const Name companion : one.companions) {
-    if (!companion.empty()) companions.push_back(Value::string(companion.text(Thing::node)));
+    if (!companion.empty()) companions.push_back(companion.text(Thing::node));
   }
-  data.set("companions", companions.empty() ? Value::undef() : Value::array(std::move(companions)));
-  data.set("incarnation", Value::string(one.disk.text(Thing::disk)));
-  data.set("data_incarnation", known_text(one.synced_as.text(Thing::disk)));
-  data.set("installed", Value::boolean(one.installed));
-  return data.build();
+  return {.phase = one.phase == Server::Phase::stopped ? Seen::stopped
+                   : one.phase == Server::Phase::disconnected ? Seen::disconnected
+                   : one.joins()                       ? Seen::starting
+                   : has(donor(), i)                   ? Seen::donor
+                   : synced(i)                         ? Seen::synced
+                                                       : Seen::non_primary,
+          .installed = one.installed, .held = !one.released, .user_data = one.installed && !one.emptied,
+          .snapshot = one.installed && !one.emptied, .transfer_interrupted = one.interrupted, .needs_transfer = one.gives_up_all,
+          .forced = one.forced, .restored = one.restored,
+          .state_uuid = one.history == 0 ? "" : "uuid-" + std::to_string(one.history), .seqno = one.seqno, .seqno_at_start = one.own_seqno,
+          .cluster_size = static_cast<std::size_t>(std::popcount(view_)), .last_view = static_cast<std::size_t>(std::popcount(one.last_view)),
+          .companions = std::move(companions), .boot_id = one.boot.text(Thing::boot), .incarnation = one.disk.text(Thing::disk),
+          .data_incarnation = one.synced_as.text(Thing::disk), .started_by = one.started_by.text(Thing::run)};
+}
+
+Value Servers::observe(std::size_t i, Name run) {
+  if (synced(i) && !has(donor(), i)) all_[i].synced_as = all_[i].disk;
+  return observation(state(i), run.text(Thing::run));
 }
 
 Servers::Result Servers::bootstrap(std::size_t i, const Grant& grant, Name node, bool dies) {
@@ -172,6 +171,7 @@ Servers::Result Servers::bootstrap(std::size_t i, const Grant& grant, Name node,
 void Servers::be_born(std::size_t i, bool new_history) {
   Server& one = all_[i];
   if (component() != 0) wrong("a second cluster is started beside one that runs");
+  if (one.interrupted) wrong("the cluster is started from an interrupted transfer");
   one.own_seqno = one.seqno;
   if (one.history == 0) {
     const bool somebody_has_data = std::any_of(all_.begin(), all_.end(), [](const Server& other) { return other.history != 0 && !other.given_up; });
@@ -190,7 +190,7 @@ void Servers::be_born(std::size_t i, bool new_history) {
     one.other_rows = false;
     if (new_history) one.history = ++births_;
   }
-  one.gives_up_all = one.in_ddl = one.forced = one.restored = one.wanted = false;
+  one.gives_up_all = one.in_ddl = one.forced = one.restored = one.wanted = one.interrupted = false;
   enter(i, only(i));
 }
 
@@ -203,6 +203,7 @@ Servers::Result Servers::join(std::size_t i, bool restart, bool full_transfer, N
     stop(i);
   }
   if (one.phase == Server::Phase::stopped && !anybody_else_runs(i, one.peers)) return outcome(i, "", false, false, "there is nobody to join");
+  if (one.phase == Server::Phase::disconnected) stop(i);
   one.released = true;
   const bool starts = one.phase == Server::Phase::stopped;
   if (starts) {
@@ -215,15 +216,8 @@ Servers::Result Servers::join(std::size_t i, bool restart, bool full_transfer, N
 }
 
 Servers::Result Servers::outcome(std::size_t i, std::string_view grant, bool started, bool changed, const std::string& reason) {
-  const Value seen = observe(i, {});
-  HashBuilder data;
-  if (!grant.empty()) data.set("grant", Value::string(grant));
-  data.set("started", Value::boolean(started));
-  data.set("synced", Value::boolean(synced(i)));
-  data.set("failed", Value::boolean(all_[i].phase == Server::Phase::stopped));
-  data.set("reason", known_text(reason));
-  for (const char* name : {"cluster_status", "local_state", "cluster_size", "state_uuid"}) data.set(name, *seen.as_hash().find(name));
-  return {data.build(), changed};
+  if (synced(i) && !has(donor(), i)) all_[i].synced_as = all_[i].disk;
+  return {start_result(state(i), grant, started, reason), changed};
 }
 
 // ---------------------------------------------------------------------------------------------- what happens
@@ -233,7 +227,7 @@ void Servers::begin(std::size_t i, Name node) {
   Server& one = all_[i];
   one.phase = Server::Phase::starting;
   one.own_seqno = one.gives_up_all ? std::int8_t{-1} : one.seqno;
-  if (one.gives_up_all) one.last_view = 0;
+  if (one.gives_up_all || one.interrupted) one.last_view = 0;
   if (one.last_view == 0) one.node = node;
 }
 
@@ -260,21 +254,43 @@ void Servers::take_data(std::size_t i) {
   if (one.history == donor.history && one.seqno > acknowledged_) one.gives_up_all = true;      // Galera does not let it in otherwise
   if (one.history != 0 && one.history != donor.history && !one.given_up && (given_up_ >> one.history & 1U) == 0) wrong("data of another history is replaced");
   if (one.wanted) wrong("a restored backup is overwritten");
+  if (transfer_ != Transfer::instant) return begin_transfer(i);
+  finish_join(i);
+}
+
+// It is in the component from now on, and its data is gone.
+void Servers::begin_transfer(std::size_t i) {
+  Server& one = all_[i];
+  const auto view = static_cast<Members>(component() | receivers() | only(i));
+  one.phase = Server::Phase::receiving;
+  one.interrupted = true;
+  one.emptied = std::exchange(transfer_, Transfer::instant) == Transfer::mariabackup || one.emptied;
+  one.history = 0;
+  one.seqno = -1;
+  one.other_rows = one.in_ddl = one.restored = false;
+  one.own_seqno = -1;
+  be_in_view(view);
+}
+
+void Servers::finish_join(std::size_t i) {
+  Server& one = all_[i];
+  const Server& donor = all_.at(static_cast<std::size_t>(std::countr_zero(component())));
   if (one.gives_up_all || one.history != donor.history) {
     one.own_seqno = -1;
-    one.other_rows = one.gives_up_all = one.in_ddl = false;
+    one.other_rows = one.gives_up_all = one.in_ddl = one.interrupted = one.emptied = false;
   }
   one.history = donor.history;
   one.started_by = donor.started_by;
   one.synced_as = {};
   one.seqno = acknowledged_;
-  enter(i, static_cast<Members>(component() | only(i)));
+  enter(i, static_cast<Members>(component() | receivers() | only(i)));
 }
 
 bool Servers::go_on(std::size_t i) {
-  PLAN_ASSERT(all_[i].phase == Server::Phase::starting);
-  take_data(i);
-  if (all_[i].phase == Server::Phase::running) return true;
+  PLAN_ASSERT(all_[i].joins());
+  if (all_[i].phase == Server::Phase::receiving) finish_join(i);
+  else take_data(i);
+  if (all_[i].phase != Server::Phase::starting) return true;
   all_[i].phase = Server::Phase::stopped;
   all_[i].own_seqno = -1;
   if (all_[i].last_view == 0) all_[i].node = {};
@@ -324,7 +340,8 @@ bool Servers::may_catch_up() const {
   return false;
 }
 
-void Servers::lose_power(Members whom) {
+void Servers::crash(Members whom) {
+  if ((donor() & whom) != 0) whom |= receivers();    // a transfer ends with its donor
   const Members rest_there = static_cast<Members>(component() & ~whom);
   for (std::size_t i = 0; i < size_; ++i) {          // those that continue have all acknowledged rows
     if (has(rest_there, i)) all_[i].seqno = acknowledged_;
@@ -333,10 +350,32 @@ void Servers::lose_power(Members whom) {
     if (!has(whom, i)) continue;
     all_[i].phase = Server::Phase::stopped;
     all_[i].own_seqno = -1;
+  }
+  const auto rest = static_cast<Members>(component() | receivers());
+  if (component() != 0 && rest != view_) be_in_view(rest);      // a majority goes on
+  if (component() == 0 && receivers() != 0) crash(receivers());
+}
+
+void Servers::lose_power(Members whom) {
+  crash(whom);
+  for (std::size_t i = 0; i < size_; ++i) {
+    if (!has(whom, i)) continue;
     all_[i].up = false;
     all_[i].boot = {};
   }
-  if (const Members rest = component(); rest != 0 && rest != view_) be_in_view(rest);      // a majority goes on
+}
+
+void Servers::end_server(std::size_t i, End how, Name node) {
+  if (how == End::stopped) return stop(i);
+  if (how == End::disconnected) {
+    const std::int8_t at_start = all_[i].own_seqno;
+    stop(i);
+    all_[i].phase = Server::Phase::disconnected;
+    all_[i].own_seqno = at_start;
+    return;
+  }
+  crash(only(i));
+  if (how == End::killed_and_restarted && all_[i].starts_at_boot()) begin(i, node);
 }
 
 void Servers::boot(std::size_t i, Name boot, Name node) {
@@ -390,7 +429,7 @@ void Servers::make_empty(std::size_t i) {
   one.history = 0;
   one.seqno = one.own_seqno = -1;
   one.last_view = 0;
-  one.other_rows = one.gives_up_all = one.in_ddl = one.forced = one.restored = one.wanted = false;
+  one.other_rows = one.gives_up_all = one.in_ddl = one.forced = one.restored = one.wanted = one.interrupted = false;
   one.started_by = one.synced_as = {};
   one.companions = {};
 }
@@ -438,11 +477,11 @@ void Servers::write(Key& key) const {
   for (std::size_t i = 0; i < size_; ++i) {
     const Server& one = all_[i];
     key.put(static_cast<std::uint8_t>(one.installed | one.released << 1 | one.gives_up_all << 2 | one.other_rows << 3 | one.up << 4 | one.given_up << 5),
-            static_cast<std::uint8_t>(one.in_ddl | one.forced << 1 | one.restored << 2 | one.wanted << 3),
+            static_cast<std::uint8_t>(one.in_ddl | one.forced << 1 | one.restored << 2 | one.wanted << 3 | one.interrupted << 4 | one.emptied << 5),
             one.phase, one.history, one.seqno, one.own_seqno, one.peers, one.last_view, one.config, one.grant,
             one.disk, one.synced_as, one.node, one.started_by, one.boot, one.companions);
   }
-  key.put(view_, births_, given_up_, acknowledged_, wrote_, known_);
+  key.put(view_, births_, given_up_, acknowledged_, wrote_, known_, transfer_);
 }
 
 std::string Servers::describe(std::size_t i) const {
@@ -451,6 +490,8 @@ std::string Servers::describe(std::size_t i) const {
                      : synced(i)                              ? "is Primary"
                      : one.phase == Server::Phase::running    ? "runs without a majority"
                      : one.phase == Server::Phase::starting   ? "starts"
+                     : one.phase == Server::Phase::receiving  ? "receives a state transfer"
+                     : one.phase == Server::Phase::disconnected ? "runs in no component"
                      : one.released                           ? "is stopped"
                                                               : "is held";
   return text + (one.history == 0 ? ", no data" : ", data " + std::to_string(one.history) + ":" + std::to_string(one.seqno));

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "simulator/key.h"
+#include "simulator/member_state.h"
 #include "simulator/names.h"
 #include "values/value.h"
 
@@ -18,7 +19,7 @@ namespace plan::simulator {
 using Members = std::uint8_t;                        // a bit for each
 
 struct Server {
-  enum class Phase : std::uint8_t { stopped, starting, running };
+  enum class Phase : std::uint8_t { stopped, starting, receiving, running, disconnected };      // receiving: a full state transfer
   // on its disk
   bool installed = false, released = false;          // released: the unit may start it
   bool gives_up_all = false;                         // for a transfer of all data
@@ -27,6 +28,8 @@ struct Server {
   bool forced = false;                               // its last component was made with pc.bootstrap
   bool restored = false;                             // by mariadb-backup, which leaves traces
   bool wanted = false;                               // an operator has restored this data for the whole cluster
+  bool interrupted = false;                          // a full state transfer has begun to replace the data
+  bool emptied = false;                              // its data directory has no databases of users
   bool given_up = false;                             // an operator goes on without all that is on this disk
   std::uint8_t history = 0;                          // its state UUID, by number; 0: none
   std::int8_t seqno = -1;
@@ -43,6 +46,7 @@ struct Server {
 
   // The unit is enabled, and nothing holds it.
   [[nodiscard]] bool starts_at_boot() const { return installed && released && config != 0 && !forced; }
+  [[nodiscard]] bool joins() const { return phase == Phase::starting || phase == Phase::receiving; }
 };
 
 class Servers {
@@ -78,6 +82,11 @@ class Servers {
   void lose_power(Members whom);                     // at one instant
   void boot(std::size_t i, Name boot, Name node);
   void lose_disk(std::size_t i, Name disk);
+  enum class End : std::uint8_t { stopped, killed, killed_and_restarted, disconnected };      // the last: it leaves the cluster, and runs on
+  void end_server(std::size_t i, End how, Name node);      // the machine stays up
+  // The next server that joins takes a full state transfer, and is done with it at its next `go_on`.
+  enum class Transfer : std::uint8_t { instant, rsync, mariabackup };
+  void slow_down(Transfer method) { transfer_ = method; }
   void begin_ddl(Members whom);                      // just before the power fails
   void force_primary(std::size_t i);                 // as it is found afterwards: it was Primary alone, and took a row
   void restore(std::size_t i, bool with_traces);     // stops all servers first
@@ -98,8 +107,9 @@ class Servers {
   // He starts with this member's data: rows beyond that are no more those that must be there.
   void accept_loss_for(std::size_t i);
 
+  [[nodiscard]] MemberState state(std::size_t i) const;
   [[nodiscard]] bool synced(std::size_t i) const { return has(component(), i); }
-  [[nodiscard]] Members component() const;           // who is Primary
+  [[nodiscard]] Members component() const;           // who is Primary, and has data
   [[nodiscard]] bool other_rows(Members among) const;      // does one have rows that all others lack, and never will get?
   // Servers with the newest position list different last components, and nothing on their disks says which one came later.
   [[nodiscard]] bool last_component_is_ambiguous() const;
@@ -124,6 +134,11 @@ class Servers {
   void enter(std::size_t i, Members view);
   void heal();
   void take_data(std::size_t i);
+  void begin_transfer(std::size_t i);
+  void finish_join(std::size_t i);
+  void crash(Members whom);
+  [[nodiscard]] Members receivers() const;
+  [[nodiscard]] Members donor() const;               // nobody while there is no transfer
   [[nodiscard]] bool reaches(std::size_t i) const { return (component() & all_[i].peers) != 0; }
   [[nodiscard]] std::int8_t newest(Members among) const;
   [[nodiscard]] Members given_up() const;
@@ -137,6 +152,7 @@ class Servers {
   std::uint8_t given_up_ = 0;                        // histories whose data may be replaced, a bit for each
   std::int8_t acknowledged_ = 0;                     // the newest row
   bool wrote_ = false;                               // since the component changed
+  Transfer transfer_ = Transfer::instant;
   Members known_ = 0;                                // of whose data the orchestrator has heard
   const char* wrong_ = nullptr;
 };

@@ -46,7 +46,7 @@ void SmallWorld::add_moves_of(const WorldState& state, std::uint8_t i, std::vect
     all.push_back({Kind::power_on, i});
     return;
   }
-  if (server.phase == Server::Phase::starting) all.push_back({Kind::go_on, i});
+  if (server.joins()) all.push_back({Kind::go_on, i});
   if (one.run.empty()) {
     if (state.left.runs == 0 || one.runs < state.left.runs) all.push_back({Kind::begin_run, i});
     return;
@@ -80,6 +80,10 @@ void SmallWorld::add_trouble(const WorldState& state, std::vector<Move>& all) co
     if (left.ddls > 0 && Servers::has(there, i)) all.push_back({Kind::ddl, i, 1});
     if (left.splits > 0 && std::popcount(there) > 2) all.push_back({Kind::split, i});
     if (left.restores > 0 && std::popcount(there) == bounds_.members) all.insert(all.end(), {{Kind::restore, i}, {Kind::restore, i, 1}});
+    if (left.kills > 0 && state.servers.of(i).phase != Server::Phase::stopped) {
+      all.insert(all.end(), {{Kind::end_server, i}, {Kind::end_server, i, 1}, {Kind::end_server, i, 2}});
+      if (Servers::has(there, i) || state.servers.of(i).phase == Server::Phase::starting) all.push_back({Kind::end_server, i, 3});
+    }
     if (!up || left.cuts == 0) continue;
     all.push_back({Kind::cut, i});
     if (one.run.empty() || members_[i]->of(one.process).unsynced.empty()) continue;
@@ -90,6 +94,7 @@ void SmallWorld::add_trouble(const WorldState& state, std::vector<Move>& all) co
   }
   if (left.rows > 0 && state.servers.may_write()) all.push_back({Kind::write});
   if (left.ddls > 0 && there != 0) all.push_back({Kind::ddl});
+  if (left.transfers > 0 && there != 0) all.insert(all.end(), {{Kind::slow_transfer, 0, 1}, {Kind::slow_transfer, 0, 2}});
   if (left.losses > 0) all.push_back({Kind::lose_store});
   if (left.outages > 0 && anybody_began) all.push_back({Kind::outage});
 }
@@ -97,7 +102,7 @@ void SmallWorld::add_trouble(const WorldState& state, std::vector<Move>& all) co
 bool SmallWorld::is_trouble(const Move& move) {
   using Kind = Move::Kind;
   constexpr std::array kTrouble{Kind::write, Kind::outage, Kind::cut, Kind::cut_after, Kind::cut_within, Kind::exclude, Kind::lose_store, Kind::lose_disk, Kind::forget,
-                                Kind::ddl, Kind::split, Kind::restore};
+                                Kind::ddl, Kind::split, Kind::restore, Kind::end_server, Kind::slow_transfer};
   return is_break(move) || std::find(kTrouble.begin(), kTrouble.end(), move.kind) != kTrouble.end();
 }
 

@@ -65,6 +65,8 @@ std::string SmallWorld::describe(const WorldState& before, const Move& move) con
     case Kind::split: return name + " is cut off, is made Primary with pc.bootstrap, takes a row and loses power";
     case Kind::restore:
       return "all servers are stopped, and " + name + (move.variant == 0 ? " is restored with mariadb-backup" : " gets an older copy and is named by an operator");
+    case Kind::end_server: return name + "'s server " + std::array{"is stopped", "is killed", "is killed, and systemd starts it again", "leaves the cluster and runs on"}.at(move.variant);
+    case Kind::slow_transfer: return std::string("the next server to join will take a while, with ") + (move.variant == 1 ? "rsync" : "mariabackup");
     case Kind::start_over: return name + " hears that the orchestrator does not know it, and starts over";
   }
   return {};

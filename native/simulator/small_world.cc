@@ -163,6 +163,15 @@ WorldState SmallWorld::after(const WorldState& from, const Move& move, std::vect
       power_goes(Servers::only(i));
       state.servers.force_primary(i);
       break;
+    case Kind::end_server:
+      --state.left.kills;
+      rename(state, Thing::node, i);
+      state.servers.end_server(i, static_cast<Servers::End>(move.variant), free(state, Thing::node, i));
+      break;
+    case Kind::slow_transfer:
+      --state.left.transfers;
+      state.servers.slow_down(static_cast<Servers::Transfer>(move.variant));
+      break;
     case Kind::restore:
       --state.left.restores;
       state.servers.restore(i, move.variant == 0);

@@ -24,7 +24,7 @@ namespace plan::simulator {
 struct Move {
   enum class Kind : std::uint8_t {
     begin_run, hear, apply, wait, end_run, power_on, go_on, tell, write, catch_up, outage, cut, cut_after, cut_within, exclude, lose_store, lose_disk, start_over, forget,
-    ddl, split, restore
+    ddl, split, restore, end_server, slow_transfer
   };
   Kind kind;
   std::uint8_t member = 0, variant = 0;

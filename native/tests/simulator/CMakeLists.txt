@@ -1,4 +1,4 @@
-plan_test(simulator PARTS 3 SOURCES explore_test.cc formation_test.cc operator_test.cc ways_out_test.cc world_test.cc DEPENDS simulator)
+plan_test(simulator PARTS 3 SOURCES conformance_test.cc explore_test.cc formation_test.cc operator_test.cc ways_out_test.cc world_test.cc DEPENDS simulator)
 
 # Some tests of the explorer need whole worlds, which only an optimised build explores in time: ./run-tests release.
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
