@@ -189,6 +189,6 @@ Lab::Scenario.define 'components-recorded', 'watchers record both sides of a spl
     expect alone['since'] == alone['from'], 'the member that was cut off has no break'
     stop_database(third)
   end
-  third.run('systemctl', 'start', Lab::Settings::MARIADB_UNIT)
+  expect_ok run_on([third]) # after pc.bootstrap, only an agent run starts it
   await_component(third, first, second, third)
 end

@@ -40,6 +40,8 @@ end
 
 Lab::Scenario.define 'partition-of-three', 'one is cut off: the others go on, it waits and comes back by itself' do
   with_workload do |ledger|
+    change('member_parameters' => { 'wait' => Lab::Scenario::SHORT_WAIT }) # for the watchers' runs, too
+    expect_ok run_together
     majority = [member(1), member(2)]
     runs = []
     split(majority, [member(3)]) do
