@@ -48,7 +48,7 @@ std::string kind_of(const Value& report) {
   std::string kind = flag(report, "running") ? "running" : "stopped";
   const auto add = [&kind](std::string_view word, bool applies) { append(kind, " ", applies ? word : ""); };
   add(text(report, "cluster_status"), true);
-  add(text(report, "local_state"), true);
+  add(text(report, "local_state"), text(report, "cluster_status") == "Primary");  // otherwise plans only print it
   add("uuid", !text(report, "state_uuid").empty());
   for (const char* name : {"seqno", "own_seqno", "zero_seqno"}) add(name, position(report, name) >= 0);
   add("empty", !flag(report, "user_data"));
