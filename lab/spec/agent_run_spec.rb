@@ -9,8 +9,8 @@ RSpec.describe Lab::AgentRun do
       ['sh', '-c', script]
     end
 
-    def platform
-      Lab::Platform::DEFAULT
+    def puppet
+      ['puppet']
     end
   end
 
