@@ -34,6 +34,11 @@ module Lab
         OK.include?(code)
       end
 
+      # Only log lines count: a diff of pluginsync has these words, too.
+      def dead_letters
+        output.lines.grep(/\A\w+: .*a message was refused/)
+      end
+
       def meaning
         MEANINGS.fetch(code) { code > 128 ? "killed by signal #{code - 128}" : 'unknown exit code' }
       end

@@ -155,7 +155,7 @@ module Lab
     end
 
     def dead_letters(runs)
-      runs.flat_map { |run| run.output.lines.grep(/\A\w+: .*a message was refused/).map(&:strip) }
+      runs.flat_map(&:dead_letters).map(&:strip)
     end
 
     def complaints_of_last(runs)

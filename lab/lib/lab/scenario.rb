@@ -211,7 +211,7 @@ module Lab
 
     # No plan may fail over what happens in a scenario, whoever is down.
     def expect_no_dead_letters(runs)
-      letters = runs.flat_map { |run| run.output.lines.grep(/\A\w+: .*a message was refused/) }
+      letters = runs.flat_map(&:dead_letters)
       expect letters.empty?, "a plan failed: #{letters.join}"
     end
 
