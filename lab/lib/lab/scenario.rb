@@ -227,6 +227,16 @@ module Lab
       expect_told(command: true)
     end
 
+    # A run that ended before a slower member had registered lacks its address, and the next run adds it.
+    def complete_address_lists
+      short = cluster.members.reject do |machine|
+        setting = machine.try('grep', '-rhs', '^wsrep_cluster_address', '/etc/mysql', '/etc/my.cnf.d').out
+        cluster.members.all? { |other| other.name == machine.name || setting.include?(other.address) }
+      end
+      note "#{names(short)} must still add addresses" unless short.empty?
+      expect_ok run_on(short)
+    end
+
     def expect_second_run_changes_nothing
       outcomes = expect_databases_untouched { run_together }
       codes = outcomes.to_h { |run| [run.name, run.code] }

@@ -157,6 +157,7 @@ Lab::Scenario.define 'database-resources-waiting', 'a run that waits in vain ski
   expect_ok runs
   expect_together
   expect_applied_once(runs)
+  complete_address_lists
   expect_quiet_runs
 ensure
   back_to_usual_databases

@@ -14,16 +14,8 @@ module Lab
       expect_whole
       expect_reports('changed')
       note "members are #{agents.join('; ')}"
-      expect_ok run_on(members_with_short_lists)
+      complete_address_lists
       expect_second_run_changes_nothing
-    end
-
-    # Their runs ended before a slower member had registered, so the next one adds its address.
-    def members_with_short_lists
-      cluster.members.reject do |machine|
-        setting = machine.try('grep', '-rhs', '^wsrep_cluster_address', '/etc/mysql', '/etc/my.cnf.d').out
-        cluster.members.all? { |other| other.name == machine.name || setting.include?(other.address) }
-      end
     end
 
     def expect_back_from_outage_of_all
