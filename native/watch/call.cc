@@ -38,6 +38,8 @@ json::object write_seen(const Seen& seen) {
   if (answer.rejects_queries) all["rejects_queries"] = true;
   if (answer.connections_full) all["connections_full"] = true;
   if (seen.full_disk) all["full_disk"] = printable(*seen.full_disk);
+  if (seen.last_run.noop) all["noop"] = true;
+  if (seen.last_run.failed_resource) all["failed_resource"] = printable(*seen.last_run.failed_resource);
   return all;
 }
 

@@ -54,6 +54,8 @@ Agent read_agent(Fields& card) {
   if (card.object("agent") == nullptr) return {};
   Fields agent(*found, "agent");
   Agent read{.run_lock = agent.text("run_lock", 4096), .disabled_lock = agent.text("disabled_lock", 4096)};
+  if (!is_null(agent, "catalog")) read.catalog = agent.text("catalog", 4096);
+  if (!is_null(agent, "last_run")) read.last_run = agent.text("last_run", 4096);
   const auto* command = agent.list("command", kMaxArguments);
   for (std::size_t i = 0; command != nullptr && i < command->size(); ++i) {
     const auto& word = (*command)[i];

@@ -15,7 +15,9 @@
 namespace plan::watch {
 
 struct Agent {
-  std::vector<std::string> command = {}; // program and arguments of one ordinary run
+  std::vector<std::string> command = {}; // program and arguments of one run
+  std::string catalog = {};              // the file that it applies; empty in cards from before 0.3.0
+  std::string last_run = {};             // the file in which runs note why they could not help; likewise
   std::string run_lock;                  // Puppet's agent_catalog_run_lockfile
   std::string disabled_lock;             // Puppet's agent_disabled_lockfile
   std::chrono::seconds interval{1800};   // Puppet's runinterval

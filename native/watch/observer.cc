@@ -143,6 +143,7 @@ Seen Observer::State::seen_with(Server server, Answer answer, const std::string&
   seen.replication = meter.measure(seen.answer, Clock::now());
   seen.full_disk = first_full(seen.answer.directories);
   seen.components = recorder.records();
+  seen.last_run = last_run(agent);
   return seen;
 }
 
@@ -160,10 +161,10 @@ void Observer::wait(std::chrono::milliseconds time, int wakeup) {
   ::poll(all.data(), all.size(), static_cast<int>(time.count()));
 }
 
-Status Observer::start_agent(bool known_catalog) {
+Status Observer::start_agent() {
   if (auto ready = state_->connect(); !ready) return ready.error();
   auto command = state_->agent.command;
-  if (known_catalog) command.emplace_back("--use_cached_catalog");   // Puppet asks for a new one where it has none
+  if (state_->agent.catalog.empty()) command.emplace_back("--use_cached_catalog");   // never one that is not approved
   auto started = state_->systemd->run(kAgentUnit, "Puppet agent run for the cluster", command);
   if (started || started.error().code == "unit.exists") {
     state_->own_run = true;

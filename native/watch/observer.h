@@ -25,9 +25,8 @@ class Observer {
   [[nodiscard]] Result<Seen> look();
   // Returns when the time is over, when something happened to the server, or when `wakeup` can be read.
   void wait(std::chrono::milliseconds time, int wakeup);
-  // Starts an agent run, which needs nothing of this process any more. `known_catalog`: with the last catalog, which saves
-  // seconds, and needs no Puppet Server.
-  Status start_agent(bool known_catalog);
+  // Starts an agent run, which needs nothing of this process any more.
+  Status start_agent();
 
  private:
   struct State;

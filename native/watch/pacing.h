@@ -23,7 +23,6 @@ class Pacing {
   [[nodiscard]] Time next(const std::string& reason, Time now);
   void satisfied() { noticed_ = {}; }   // nothing is asked for
   void helped();                        // because what was done before helped: the next reason is a new one
-  [[nodiscard]] bool is_first(const std::string& reason) const { return count(reason) == 0; }
   void began(const std::string& reason, Time now);
   void ended(Time now);
 

@@ -5,6 +5,8 @@
 #include <fstream>
 #include <iterator>
 
+#include "protocol/exchange.h"
+
 namespace plan::watch {
 namespace {
 
@@ -26,6 +28,21 @@ AgentState agent_state(const Agent& agent) {
   std::error_code unknown;
   const bool enabled = std::filesystem::status(agent.disabled_lock, unknown).type() == std::filesystem::file_type::not_found;
   return enabled ? AgentState::idle : AgentState::disabled;
+}
+
+bool has_catalog(const Agent& agent) {
+  std::error_code unknown;
+  return agent.catalog.empty() || std::filesystem::exists(agent.catalog, unknown);
+}
+
+LastRun last_run(const Agent& agent) {
+  const auto note = protocol::read_body(content(agent.last_run));
+  if (!note || !note->is_object()) return {};
+  const auto* noop = note->get_object().if_contains("noop");
+  const auto* failed = note->get_object().if_contains("failed");
+  LastRun read{.noop = noop != nullptr && *noop == true};
+  if (failed != nullptr && failed->is_string()) read.failed_resource = std::string(failed->get_string());
+  return read;
 }
 
 }  // namespace plan::watch

@@ -1,4 +1,4 @@
-// Puppet's agent on this node, by the files with which it locks its runs.
+// Puppet's agent on this node, by the files that its runs write.
 #pragma once
 
 #include "watch/card.h"
@@ -8,5 +8,11 @@ namespace plan::watch {
 
 // A lock whose process is gone, or is none of Puppet's by now, counts for nothing, as Puppet has it.
 [[nodiscard]] AgentState agent_state(const Agent& agent);
+
+// Without its catalog a run has nothing to apply.
+[[nodiscard]] bool has_catalog(const Agent& agent);
+
+// A note that is missing or unreadable names no obstacle.
+[[nodiscard]] LastRun last_run(const Agent& agent);
 
 }  // namespace plan::watch

@@ -76,6 +76,14 @@ struct Answer {
   bool operator==(const Answer&) const = default;
 };
 
+// Why the last agent run could not help.
+struct LastRun {
+  bool noop = false;                                  // by a setting that applies to the watcher's runs, too
+  std::optional<std::string> failed_resource = {};
+
+  bool operator==(const LastRun&) const = default;
+};
+
 struct Seen {
   Server server = Server::down;
   Answer answer;
@@ -85,6 +93,7 @@ struct Seen {
   std::optional<Replication> replication = {};
   std::optional<std::string> full_disk = {};   // one of the server's directories
   ComponentRecords components = {};
+  LastRun last_run = {};
 
   bool operator==(const Seen&) const = default;
 };

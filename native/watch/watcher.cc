@@ -163,6 +163,11 @@ Watcher::Clock::time_point Watcher::State::start_agent_when_due() {
   }
   if (agent == AgentState::running) count_run(reason, now);
   if (agent != AgentState::idle || told->asked < agent_changed) return Clock::time_point::max();
+  if (!has_catalog(card.agent)) {
+    idle.say(Level::warning, "an agent run is needed, but no regular run has approved a catalog for it "
+                             "('puppet agent -t' shows why): " + reason);
+    return Clock::time_point::max();
+  }
   const auto due = pacing.next(reason, now);
   if (due > now + kPeriod) {
     idle.say(Level::info, "an agent run is needed, but is delayed because of recent runs ('puppet agent -t' starts one now): " + reason);
@@ -179,9 +184,8 @@ void Watcher::State::count_run(const std::string& reason, Clock::time_point now)
 }
 
 void Watcher::State::start_agent(const std::string& reason, Clock::time_point now) {
-  const bool first = pacing.is_first(reason);
   count_run(reason, now);
-  if (const auto started = observer.start_agent(first); !started) {
+  if (const auto started = observer.start_agent(); !started) {
     say(Level::error, "no agent run can be started: " + text_of(started.error()));
     counted = false;
     return;

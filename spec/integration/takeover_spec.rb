@@ -79,6 +79,28 @@ RSpec.describe 'a resource of the catalog that a plan takes over' do
     end
   end
 
+  it 'is started by its plan although something before the host has failed' do
+    remember_marker
+    FakeSession.prepare(script: [batch(1, running)], wants: ['partial_run'])
+    run = apply_so({ before: "exec { '/bin/false': } -> " }, stopped)
+    expect(File).to exist(path('up'))
+    expect(run.session.told(:event).map { |call| call[1..2] }).to include(['partial_run', include('cause' => 'failure')])
+  end
+
+  it 'is not started for the first time while something before the host fails' do
+    FakeSession.prepare(script: [batch(1, running)])
+    apply_so({ before: "exec { '/bin/false': } -> " }, stopped)
+    expect(File).not_to exist(path('up'))
+  end
+
+  it 'is reported as pending by a noop run if it is not as the plan left it' do
+    remember_state
+    Puppet[:noop] = true
+    expect(apply("#{host} #{stopped}").messages(:notice)).to include(/'stopped', should be 'running' \(noop\)/)
+    FileUtils.touch(path('up'))
+    expect(apply("#{host} #{stopped}").messages(:notice).grep(/noop/)).to be_empty
+  end
+
   it 'is left up where it cannot be told whether the plan has acted on it' do
     %w[unanswered up].each { |name| FileUtils.touch(path(name)) }
     apply_so({}, service('ensure => stopped'))

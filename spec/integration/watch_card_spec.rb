@@ -36,14 +36,6 @@ RSpec.describe PuppetX::Plan::WatchCard do
       expect(File.executable?(read['agent']['command'].first)).to be(true)
     end
 
-    it "lets Puppet's daemon wait for a run only if the catalog does not manage it" do
-      answers = %w[cron puppet puppet.service].map do |name|
-        apply("#{manifest}\nservice { 'agent': name => '#{name}', provider => base }")
-        read['agent']['daemon_can_wait']
-      end
-      expect(answers).to eq([true, false, false])
-    end
-
     it 'names the cluster that the process is in, whatever the manifest says now' do
       FakeSession.prepare(status: { 'cluster' => 'cluster_2' })
       apply(manifest)
@@ -85,14 +77,14 @@ RSpec.describe PuppetX::Plan::WatchCard do
       Puppet.settings.handlearg('--ssldir', path('other ssl'))
       Puppet.settings.handlearg('--noop', 'false')
       apply(manifest)
-      expect(read['agent']['command'].drop(5)).to eq(["--ssldir=#{path('other ssl')}"])
+      expect(read['agent']['command'].grep(/ssldir|noop/)).to eq(["--ssldir=#{path('other ssl')}"])
     end
 
     it 'goes when the process leaves' do
       run = apply(manifest)
       File.write(run.session.config['state_file'], '{}')
       apply(manifest.sub('wait', 'ensure => absent, wait'))
-      expect(Dir.children(directory)).to be_empty
+      expect(Dir.children(directory)).to eq(['records'])
     end
 
     it 'is not written by a run that only looks, nor without a service or an agent' do
@@ -104,10 +96,90 @@ RSpec.describe PuppetX::Plan::WatchCard do
     end
 
     it 'warns when it cannot be written, and the run goes on' do
-      Dir.mkdir("#{card}.new")
+      Dir.mkdir(card)
       run = apply(manifest)
       expect(run.messages(:warning)).to include(/galera-watch is not told what to watch: Is a directory/)
       expect(run.exit_code).to eq(0)
+    end
+
+    describe "the catalog for the watcher's runs" do
+      let(:failure) { "exec { '/bin/false': } -> " }
+      let(:changed) { manifest.sub('wait => 0', 'wait => 1') }
+      let(:event) { "event { 'installed': to => Demo::Host['m'] }" }
+
+      def stored
+        JSON.parse(File.read(read['agent']['catalog']))['resources'].to_h { |one| [one['type'], one['parameters']] }
+      end
+
+      def last_run
+        JSON.parse(File.read(read['agent']['last_run']))
+      end
+
+      def take_over
+        File.write(PuppetX::Plan::Run.state_file('Demo::Host[m]').sub(/json\z/, 'taken'), '{}')
+      end
+
+      it 'has the process and the events that the run reached, for root alone' do
+        apply("#{manifest} #{event} notify { 'site': } event { 'later': to => Demo::Host['m'], fire => on_notify }")
+        expect(stored.keys).to contain_exactly('Demo::Host', 'Plan_process', 'Event')
+        expect(stored['Event']).to include('message' => 'installed')
+        expect(File.stat(read['agent']['catalog']).mode & 0o777).to eq(0o600)
+        expect(last_run).to eq('noop' => false, 'failed' => nil)
+      end
+
+      it 'stays as it is when something before the host has failed' do
+        apply(manifest)
+        take_over
+        apply(failure + changed)
+        expect(stored['Plan_process']).to include('wait' => 0)
+        expect(last_run).to include('failed' => nil)
+      end
+
+      it 'stays as it is after --noop, which is no obstacle' do
+        apply(manifest)
+        Puppet.settings.handlearg('--noop', true)
+        apply(changed)
+        expect(stored['Plan_process']).to include('wait' => 0)
+        expect(last_run).to include('noop' => false)
+      end
+
+      it 'stays as it is with noop in puppet.conf, which is an obstacle' do
+        apply(manifest)
+        Puppet[:noop] = true
+        apply(changed)
+        expect(stored['Plan_process']).to include('wait' => 0)
+        expect(last_run).to include('noop' => true)
+      end
+
+      it 'goes when the host is declared as noop' do
+        apply(manifest)
+        apply(manifest.sub('wait', 'noop => true, wait'))
+        expect(File).not_to exist(read['agent']['catalog'])
+        expect(last_run).to include('noop' => true)
+      end
+
+      it 'goes as soon as the process begins to leave' do
+        File.write(apply(manifest).session.config['state_file'], '{}')
+        FakeSession.prepare(status: { 'connection' => { 'state' => 'failed' } })
+        apply(manifest.sub('wait', 'ensure => absent, wait'))
+        expect(File).not_to exist(read['agent']['catalog'])
+      end
+
+      { 'the host' => ->(spec) { "#{spec.failure}#{spec.manifest} -> #{spec.event}" },
+        'an event' => ->(spec) { "#{spec.manifest} #{spec.failure}#{spec.event}" } }.each do |what, catalog|
+        it "is missing while a failure before #{what} keeps a new process waiting, and that is named" do
+          FakeSession.prepare(wants: ['installed'])
+          apply(catalog.call(self))
+          expect(File).not_to exist(read['agent']['catalog'])
+          expect(last_run).to include('failed' => 'Exec[/bin/false]')
+        end
+      end
+
+      it 'names a resource of the plan that has failed' do
+        FakeSession.prepare(script: [batch(1, resource('Exec', '/bin/false'))])
+        apply(manifest)
+        expect(last_run).to include('failed' => 'Exec[/bin/false]')
+      end
     end
   end
 

@@ -87,6 +87,24 @@ plans:
       }
     }
 
+  # The same as greet, with a secret, and behind a resource of the catalog.
+  secret_after_site: |
+    plan demo::host {
+      public String            $path
+      public Sensitive[String] $secret
+      Boolean $installed = false
+
+      action when_installed {
+        $e <- events where $e.message == 'installed' and !$installed
+        $installed = true
+      }
+
+      action write {
+        _ <- main::catalog_done where $installed
+        File.new { title => $path, content => $secret, require => File[$path.regsubst(/out\z/, 'site')] } -> resources_to_sync
+      }
+    }
+
   # Hears of every event 'tick'.
   listen: |
     plan demo::host {

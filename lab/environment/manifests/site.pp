@@ -67,6 +67,14 @@ node default {
       fire => on_notify,
     }
 
+    $base_profile = lookup('lab::base_profile', { 'default_value' => undef })
+    if $base_profile {
+      class { 'profile::base':
+        before => Resource[$kind, 'cluster_member'],
+        *      => $base_profile,
+      }
+    }
+
     if lookup('lab::touched', { 'default_value' => false }) {
       exec { 'somebody touches the data':
         command => '/usr/bin/touch /var/lib/mysql/ibdata1',

@@ -49,6 +49,13 @@ module Lab
       Shell.run('ip', '-n', namespace(name), 'addr', 'replace', "#{ipv6_address(name)}/64", 'dev', 'eth0', 'nodad')
     end
 
+    # 10.99.0.111 in place of 10.99.0.11, until the machine is removed.
+    def renumber(name)
+      address = Settings.address(name).sub(/\d+\z/) { |last| last.to_i + 100 }
+      Shell.run('ip', '-n', namespace(name), '-4', 'addr', 'flush', 'dev', 'eth0')
+      Shell.run('ip', '-n', namespace(name), 'addr', 'add', "#{address}/24", 'dev', 'eth0')
+    end
+
     def ipv6_address(name)
       "fd99::#{Settings.address(name)[/\d+\z/]}"
     end

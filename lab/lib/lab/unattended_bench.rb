@@ -14,7 +14,7 @@ module Lab
   class UnattendedBench
     include Median
 
-    GOAL = 1.5
+    GOAL = 1.1
     # Until Galera has formed components without a quorum.
     SPLIT_SECONDS = 60
     PATIENCE = 300
@@ -27,7 +27,9 @@ module Lab
     }.freeze
 
     # `daemon`: the agents' daemons run, as Debian's packages have it; else nobody but cron would start an agent.
-    def initialize(rounds:, outages: OUTAGES.keys, daemon: true, picture: nil)
+    # `resources`: the size of a base profile before the member.
+    def initialize(rounds:, outages: OUTAGES.keys, daemon: true, resources: 0, picture: nil)
+      @profile = resources.zero? ? {} : { 'base_profile' => { 'resources' => resources } }
       @rounds = rounds
       @outages = outages
       @daemon = daemon
@@ -36,7 +38,7 @@ module Lab
 
     # Prints the table; returns the exit code, which says whether all came back, not whether the goal is met.
     def call
-      @clusters = TwoClusters.new('galera::watcher::agent_runs' => true)
+      @clusters = TwoClusters.new('galera::watcher::agent_runs' => true, **@profile)
       start_daemons if @daemon
       results = @outages.to_h do |outage|
         [outage, (1..@rounds).map do |round|

@@ -142,7 +142,7 @@ Puppet::Type.newtype(:event) do
   private
 
   def listen
-    process.awaited_by << self if self[:from]
+    (self[:from] ? process.awaited_by : process.events_sent) << self
   end
 
   # The native resource itself, or the one that the named define contains.

@@ -46,6 +46,12 @@ Puppet::Type.newtype(:galera_member) do
     PuppetX::Galera::Membership.traces?(*parameters.values_at('datadir').compact)
   end
 
+  # What a noop run checks, so that it reports a server that is not Synced. +parameters+: those of the plan.
+  def self.plan_check(parameters)
+    { 'type' => 'Galera_member', 'title' => 'member',
+      'parameters' => { 'service' => parameters['service_name'], 'datadir' => parameters['datadir'] } }
+  end
+
   # What the plan is told: a Hash of JSON values, about the last evaluation.
   def plan_data
     provider.plan_data

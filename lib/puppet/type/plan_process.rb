@@ -164,6 +164,10 @@ Puppet::Type.newtype(:plan_process) do
     desc '`$server_facts` of the manifest, for the plan.'
   end
 
+  newparam(:watcher_run) do
+    desc 'Internal: marks the catalog of a run that `galera-watch` starts. Not for manifests.'
+  end
+
   # The run of this process; nil before the run began, or when the run leaves it out.
   attr_reader :run
 
@@ -177,6 +181,15 @@ Puppet::Type.newtype(:plan_process) do
   # The events of the catalog that wait for a word of this process.
   def awaited_by
     @awaited_by ||= []
+  end
+
+  # The events of the catalog that are addressed to this process.
+  def events_sent
+    @events_sent ||= []
+  end
+
+  def watcher_run?
+    !self[:watcher_run].nil?
   end
 
   # By which others name the process.

@@ -59,7 +59,7 @@ module PuppetX
       def splice
         made.each { |entry| attempt(entry) { admit(entry.resource) } }
         generate
-        @relationships = Relationships.new(entries, @traversal, @earlier)
+        @relationships = Relationships.new(entries, @traversal, @earlier, partial: @host.watcher_run?)
         edges = @relationships.edges
         usable = made.map(&:resource)
         (spliced - usable).each { |resource| @traversal.remove(resource) }

@@ -61,7 +61,7 @@ module PuppetX
         @deferred = false
         return if over?
         return traversal.requeue(@resource) if put_off?
-        return finish(:skipped) if @phase == :catalog && host_out?
+        return skip if @phase == :catalog && host_out?
         return finish(:failed) unless @run.open?
 
         ChangedFiles.sync(@resource.catalog, traversal, @synced_files)
@@ -126,26 +126,33 @@ module PuppetX
         end
       end
 
-      # Asked once: a host that was skipped, by a failed requirement for instance, gets nothing done. Later it can have
+      # Asked once: a host that was skipped gets nothing done, unless its plan has to recover. Later it can have
       # failed by what its plan asked for, which ends nothing.
       def host_out?
         status = traversal.status(@host)
-        status.nil? || status.skipped || status.failed?
+        status.nil? || status.failed? || (status.skipped && !@run.recovering?)
+      end
+
+      def skip
+        @run.briefing.before_plan if @run.open? && traversal.failed_dependency(@host)
+        finish(:skipped)
       end
 
       # What a plan put in place is kept as it was, in every run.
       def drift
         @phase = :drift
         kept = @run.leaving? ? [] : @run.kept.descriptions
+        kept += @run.takeover.expected(@run.status['desired'] || []) if @run.noop? && !@run.leaving?
         kept.empty? ? proceed : splice(nil, kept)
       end
 
       def catalog_done
         @phase = :waiting
+        @run.briefing.before_plan
         return finish(:noop) if @run.noop?
 
         announce
-        @run.leave_card
+        @run.announce_partial_run
         @run.session.catalog_done(JSON.generate(summary.merge('run' => RunId.of(@resource.catalog))))
         wait
       end
@@ -274,8 +281,13 @@ module PuppetX
         outcome.warnings.each { |message| @host.warning(message) }
         fail_host(outcome.failure, logged: outcome.logged?)
         close_gates(reason)
+        @run.briefing.after_plan(culprit(reason))
         @run.close
         leave(outcome) if @run.leaving? && %i[settled ended over].include?(reason)
+      end
+
+      def culprit(reason)
+        reason == :skipped ? traversal.failed_dependency(@host) : traversal.failure_among([*@earlier.values, @host])
       end
 
       # A run that only looks looks at what is behind a word that the plan would give, as far as it knows.

@@ -25,7 +25,9 @@ module PuppetX
       end
 
       # +entries+: those of the batch; what cannot be related fails. +earlier+: what former batches made, by reference.
-      def initialize(entries, traversal, earlier)
+      # +partial+: the catalog lacks the site's resources, so relationships to unknown ones are dropped.
+      def initialize(entries, traversal, earlier, partial: false)
+        @partial = partial
         @entries = entries
         @traversal = traversal
         @earlier = earlier
@@ -90,6 +92,8 @@ module PuppetX
       end
 
       def unknown(entry, name, other)
+        return if @partial
+
         entry.fail("`#{name}` names #{text(other)}, which is neither in the catalog nor in the plan's resources")
         nil
       end

@@ -4,11 +4,14 @@ require 'fileutils'
 require 'json'
 require_relative 'kept'
 require_relative 'native'
+require_relative 'node_addresses'
 require_relative 'rich_data'
+require_relative 'run_id'
 require_relative 'server_connection'
 require_relative 'takeover'
 require_relative 'traversal'
 require_relative 'watch_card'
+require_relative 'watcher_briefing'
 
 module PuppetX
   module Plan
@@ -16,6 +19,8 @@ module PuppetX
     # Hangs on its `plan_process` resource. A run that cannot begin (no library, a refused parameter) is still a Run:
     # it has a +failure+, posts nothing and never raises, so that the rest of the catalog is applied.
     class Run
+      PARTIAL_RUN = 'partial_run'
+
       # What is wrong, when no session could be opened.
       attr_reader :failure, :host, :session, :takeover
 
@@ -133,11 +138,34 @@ module PuppetX
         card.remove
       end
 
-      # For the watcher of this node, if it has one. That this fails must not make the run fail.
-      def leave_card
-        card.write unless leaving? || noop?
-      rescue StandardError => e
-        host.warning("galera-watch is not told what to watch: #{e.message}")
+      # Something that the host requires has failed. The plan runs all the same if it has taken over a service: nobody
+      # else would start that.
+      def recovering?
+        @takeover.begun? && !leaving? && !traversal.failed_dependency(host).nil?
+      end
+
+      # Lets the plan leave to a regular run what can wait.
+      def announce_partial_run
+        cause = ('watcher' if host.watcher_run?) || ('failure' if recovering?) or return
+        host.notice('continues despite failed dependencies, for the services that it controls') if cause == 'failure'
+        return unless wants_event?(PARTIAL_RUN)
+
+        post(PARTIAL_RUN, { 'run' => RunId.of(host.catalog), 'cause' => cause }, host.ref)
+      end
+
+      # For the watcher of this node, if it has one.
+      def briefing
+        @briefing ||= WatcherBriefing.new(self)
+      end
+
+      def card
+        WatchCard.new(host, name: File.basename(state_file), cluster: -> { status['cluster'] },
+                            connection: -> { connection })
+      end
+
+      # What a stored catalog could not work out again.
+      def resolved_attributes
+        { orchestrator: orchestrator, parameters: parameters }
       end
 
       private
@@ -195,7 +223,7 @@ module PuppetX
       def configuration
         { 'process' => { 'certname' => Puppet[:certname], 'resource' => reference,
                          'title' => reference[/\[(.*)\]\z/m, 1] || reference, 'plan' => host[:plan] },
-          'bundle' => host[:bundle], 'parameters' => host[:parameters] || {}, 'cluster' => host[:cluster],
+          'bundle' => host[:bundle], 'parameters' => parameters, 'cluster' => host[:cluster],
           'admission' => host[:admission],
           'facts' => facts, 'trusted' => trusted, 'server_facts' => host[:server_facts] || {},
           'state_file' => state_file, 'noop' => noop?, 'trace' => traced? }.merge(connection)
@@ -206,9 +234,9 @@ module PuppetX
                           'proxy' => ServerConnection.proxy(orchestrator) }
       end
 
-      def card
-        WatchCard.new(host, name: File.basename(state_file), cluster: -> { status['cluster'] },
-                            connection: -> { connection })
+      def parameters
+        given = host[:parameters] || {}
+        host.watcher_run? ? NodeAddresses.follow(given, host[:watcher_run]['addresses']) : given
       end
 
       def traced?

@@ -2,6 +2,7 @@
 
 require 'fileutils'
 require 'json'
+require_relative 'relationships'
 
 module PuppetX
   module Plan
@@ -56,6 +57,18 @@ module PuppetX
       def forget
         FileUtils.rm_f(@marker)
         @begun = false
+      end
+
+      # How what was taken over should be, as descriptions of resources: a noop run checks these in place of the
+      # catalog's `ensure`. +desired+: the resources that the plan last put in place.
+      def expected(desired)
+        return [] unless begun?
+
+        types = @acts_by.map { |name| Puppet::Type.type(name.to_sym) }.select { |type| type.respond_to?(:plan_check) }
+        states = desired.select { |one| covers?(one['type'], one['title']) }.map do |one|
+          one.merge('parameters' => one['parameters'].to_h.reject { |name, _| Relationships::GIVEN.include?(name) })
+        end
+        states + types.map { |type| type.plan_check(@parameters) }
       end
 
       # Makes the catalog's resources what this class says they are.

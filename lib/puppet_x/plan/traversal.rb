@@ -66,6 +66,11 @@ module PuppetX
         resources.find { |resource| (one = status(resource)) && (one.failed? || one.failed_to_restart?) }
       end
 
+      # The first failed resource that made Puppet skip this one, or nil.
+      def failed_dependency(resource)
+        status(resource)&.failed_dependencies&.first
+      end
+
       # Has a new resource of the catalog generate those that it stands for, as Puppet does before a run: `resources`
       # and `tidy` do. False when it could not.
       def generate(resource)

@@ -1,7 +1,10 @@
 # frozen_string_literal: true
 
+require 'fileutils'
 require 'json'
 require 'rbconfig'
+require_relative '../galera/durable'
+require_relative 'stored_catalog'
 
 module PuppetX
   module Plan
@@ -23,30 +26,45 @@ module PuppetX
         @cluster = cluster
         @connection = connection
         @path = File.join(DIRECTORY, name)
+        @directory = "#{@path.delete_suffix('.json')}.d"
+      end
+
+      def wanted?
+        service && Puppet.run_mode.agent? && File.directory?(DIRECTORY)
+      end
+
+      # What the watcher's runs apply. It starts none while that is missing.
+      def catalog
+        StoredCatalog.new(@host, directory: @directory, records: File.join(DIRECTORY, 'records'))
       end
 
       def write
-        return unless service && Puppet.run_mode.agent? && File.directory?(File.dirname(@path))
+        update(@path, content)
+      end
 
-        text = JSON.generate(content)
-        return if File.exist?(@path) && File.binread(@path) == text.b
+      # The watcher passes this on to the orchestrator. +failed+: the reference of a resource, or nil.
+      def note_run(noop:, failed:)
+        return unless File.exist?(@path)
 
-        temporary = "#{@path}.new"
-        File.open(temporary, File::WRONLY | File::CREAT | File::TRUNC, 0o600) do |file|
-          file.write(text)
-          file.fsync
-        end
-        File.rename(temporary, @path)
-        File.open(File.dirname(@path), &:fsync)
+        FileUtils.mkdir_p(@directory, mode: 0o700)
+        update(last_run, 'noop' => noop, 'failed' => failed)
       end
 
       def remove
-        File.unlink(@path)
-      rescue Errno::ENOENT
-        nil # there was none
+        Galera::Durable.unlink(@path)
+        FileUtils.rm_rf(@directory)
       end
 
       private
+
+      def update(file, data)
+        text = JSON.generate(data)
+        Galera::Durable.write(file, text, mode: 0o600) unless File.exist?(file) && File.binread(file) == text.b
+      end
+
+      def last_run
+        File.join(@directory, 'last_run.json')
+      end
 
       def content
         { 'format' => 1, 'process' => { 'certname' => Puppet[:certname], 'resource' => @host.reference },
@@ -60,13 +78,10 @@ module PuppetX
       end
 
       def agent
-        { 'command' => [*quickly, program, 'agent', '--onetime', '--no-daemonize', '--no-splay', *identity],
+        options = ['--onetime', '--no-daemonize', '--no-splay', *catalog.agent_options, *identity]
+        { 'command' => [*quickly, program, 'agent', *options], 'catalog' => catalog.path, 'last_run' => last_run,
           'run_lock' => Puppet[:agent_catalog_run_lockfile], 'disabled_lock' => Puppet[:agent_disabled_lockfile],
-          'interval' => Puppet[:runinterval], 'daemon_can_wait' => !manages_daemon? }
-      end
-
-      def manages_daemon?
-        @host.catalog.resources.any? { |one| one.type == :service && one[:name].delete_suffix('.service') == 'puppet' }
+          'interval' => Puppet[:runinterval], 'daemon_can_wait' => true }
       end
 
       def quickly

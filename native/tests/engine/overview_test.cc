@@ -125,6 +125,23 @@ TEST_F(Overview, ADayOfAHealthyClusterCallsNobody) {
   EXPECT_EQ(health(), "healthy");
 }
 
+TEST_F(Overview, NamesTheResourceThatKeepsAMemberDown) {
+  serves_with("db2", R"("failed_resource": "File[/etc/motd]")");
+  EXPECT_EQ(health(), "healthy");
+  sees("db2", R"({"server": "failed", "sql": "none", "failed_resource": "File[/etc/motd]"})");
+  EXPECT_THAT(advice("problems"), ElementsAre(HasSubstr("failed; its last agent run failed at File[/etc/motd] => run")));
+}
+
+TEST_F(Overview, SaysThatNoopKeepsAMemberDown) {
+  serves_with("db2", R"("noop": true)");
+  EXPECT_EQ(health(), "healthy");
+  for (const std::string server : {"failed", "stopped"}) {
+    sees("db2", R"({"sql": "none", "noop": true, "server": ")" + server + "\"}");
+    EXPECT_THAT(advice("problems"), ElementsAre(AllOf(HasSubstr("because 'noop' is set"),
+                                                      HasSubstr("=> run 'puppet agent -t --no-noop' there"))));
+  }
+}
+
 TEST_F(Overview, ASilentMemberIsNeverHealthy) {
   is_silent("db3");
   EXPECT_EQ(health(), "unknown");

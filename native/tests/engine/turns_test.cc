@@ -131,6 +131,35 @@ TEST_F(Turns, APackageIsUpgradedByTurns) {
   for (auto& [name, member] : members) EXPECT_THAT(member->engine().waiting(), IsEmpty()) << name;
 }
 
+class PartialRuns : public Turns {
+ protected:
+  void run_partly(const std::string& cause, const std::string& parameters) {
+    Actor& member = *members.at("db1");
+    const std::string data = R"({"run": "run-)" + std::to_string(runs["db1"] + 1) + R"(", "cause": ")" + cause + "\"}";
+    exchange(member.step(RunEnded{}), "db1");
+    exchange(member.step(RunStarted{value_of(R"({"cluster": "c", "host": "db1", "address": "10.0.0.1", )" + parameters + "}"), {}, {}, {}}), "db1");
+    exchange(member.step(EventPosted{"partial_run", value_of(data), "Plan_process[m]"}), "db1");
+    catalog_is_done("db1");
+    apply("db1");
+  }
+};
+
+TEST_F(PartialRuns, LeaveUpgradesToARegularRun) {
+  databases["db1"].outdated = true;
+  for (const char* cause : {"watcher", "failure"}) run_partly(cause, R"("package_ensure": "latest")");
+  EXPECT_TRUE(databases["db1"].outdated);
+  run("db1");
+  EXPECT_FALSE(databases["db1"].outdated);
+}
+
+TEST_F(PartialRuns, RestartOnlyForSettingsWhoseDependenciesWereApplied) {
+  const std::string settings = R"("override_options": {"mysqld": {"max_connections": 500}})";
+  run_partly("failure", settings);
+  EXPECT_THAT(restarting(), IsEmpty());
+  run_partly("watcher", settings);
+  EXPECT_THAT(restarting(), ElementsAre("db1"));
+}
+
 // Not again and again in one run; a later one tries it anew.
 TEST_F(Turns, OneThatCannotBeRestartedGivesItsTurnBack) {
   databases["db1"].refused = true;

@@ -58,9 +58,7 @@ TEST_F(PacingTest, HasAnotherReasonStartARunSoon) {
 TEST_F(PacingTest, StartsAtOnceAgainWhenTheLastRunHelped) {
   Pacing pacing = make();
   for (int i = 0; i < 3; ++i) run(pacing, "failed");
-  EXPECT_FALSE(pacing.is_first("failed"));
   pacing.helped();
-  EXPECT_TRUE(pacing.is_first("failed"));
   EXPECT_EQ(run(pacing, "failed"), seconds(0));
   EXPECT_EQ(run(pacing, "failed"), seconds(30));
 }

@@ -26,6 +26,8 @@ class WatcherTest : public testing::Test {
     Card card = orchestrator_.card();
     card.agent = {.command = {"/usr/bin/puppet", "agent"}, .run_lock = directory_.file("run"), .disabled_lock = disabled_};
     card.agent.daemon_can_wait = daemon_can_wait;
+    card.agent.catalog = catalog_;
+    card.agent.last_run = directory_.file("last_run.json");
     return std::make_unique<Watcher>(card, "member", settings_);
   }
   // The calls until one says this; returns its time.
@@ -41,6 +43,7 @@ class WatcherTest : public testing::Test {
 
   orchestrator::TemporaryDirectory directory_;
   std::string disabled_ = directory_.file("disabled");
+  std::string catalog_;
   WatcherSettings settings_{.released = directory_.file("released"), .runs = directory_.path(),
                             .components = directory_.file("components.json")};
   FakeOrchestrator orchestrator_;
@@ -79,6 +82,25 @@ TEST_F(WatcherTest, StartsOneAgentRunWhenAskedForIt) {
   await("agent", "idle");
   orchestrator_.next_call();   // a word later nothing has begun: the run did not help
   EXPECT_EQ(systemd_.started().size(), 1U);
+}
+
+TEST_F(WatcherTest, StartsARunOnlyWhenItsCatalogIsStored) {
+  catalog_ = directory_.file("catalog.json");
+  orchestrator_.ask_for_run("the server failed");
+  const auto watching = watcher();
+  for (int i = 0; i < 3; ++i) await("agent", "idle");
+  EXPECT_TRUE(systemd_.started().empty());
+  std::ofstream(catalog_) << "{}";
+  await("agent", "running");
+  EXPECT_THAT(systemd_.started().at(0).command, ElementsAre("/usr/bin/puppet", "agent"));
+}
+
+TEST_F(WatcherTest, ReportsWhyTheLastRunCouldNotHelp) {
+  std::ofstream(directory_.file("last_run.json")) << R"({"noop": true, "failed": "File[/etc/\u001bmotd]"})";
+  const auto watching = watcher();
+  const auto seen = orchestrator_.next_call().body.at("seen");
+  EXPECT_EQ(seen.at("noop"), true);
+  EXPECT_EQ(seen.at("failed_resource"), "File[/etc/?motd]");
 }
 
 TEST_F(WatcherTest, DelaysAManagedDaemonOnlyWhileItCouldTakeTheLock) {
