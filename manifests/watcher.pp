@@ -1,9 +1,9 @@
 # @summary The service that keeps the orchestrator informed of this member between agent runs.
 #
 # `galera-watch` checks the database server or the arbitrator every second, and whenever systemd reports a change. When
-# the orchestrator asks for it, the service starts an ordinary agent run, never two at once, and none while Puppet is
-# disabled. It decides nothing about the cluster, and the cluster needs none of it: without the service, a member is seen
-# only in its agent runs.
+# the orchestrator asks for it, the service starts an agent run that applies only the member's own resources, never two
+# at once, and none while Puppet is disabled. It decides nothing about the cluster, and the cluster needs none of it:
+# without the service, a member is seen only in its agent runs.
 #
 # The service can also answer the health checks of load balancers, as the script `clustercheck` does.
 #
