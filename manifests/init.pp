@@ -41,7 +41,7 @@ class galera (
   }
 
   # In the catalog itself: a run with a cached catalog must not fail because the server is down.
-  $programs = ['start-mariadbd', 'fit-datadir', 'mark-datadir', 'find-mariadbd']
+  $programs = ['start-mariadbd', 'fit-datadir', 'mark-datadir', 'find-mariadbd', 'openssl-for-sst']
   $programs.each |$program| {
     file { "${libexec_directory}/${program}":
       ensure  => file,

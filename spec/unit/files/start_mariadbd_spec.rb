@@ -62,6 +62,25 @@ RSpec.describe 'start-mariadbd' do
     expect([out, status.success?]).to eq(["mariadbd --a --b --wsrep_start_position=U:7\n", true])
   end
 
+  describe 'the openssl of state transfers' do
+    def openssl_of_server(script)
+      program('wsrep_sst_rsync', script)
+      File.write(path('bin/mariadbd'), "printenv OPENSSL_BINARY\n", mode: 'a')
+      start.first.lines(chomp: true)[1]
+    end
+
+    it "lets an old script read the name in a certificate of Puppet's" do
+      Open3.capture2e('openssl', 'req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes',
+                      '-subj', '/CN=db1.example.com', '-keyout', path('key.pem'), '-out', path('cert.pem'))
+      subject, = Open3.capture2(openssl_of_server('true'), 'x509', '-noout', '-subject', '-in', path('cert.pem'))
+      expect(subject.lines.grep(/CN =/).map { |line| line.split('=')[1].strip }).to eq(['db1.example.com'])
+    end
+
+    it 'is left to a newer script' do
+      expect(openssl_of_server('openssl_getCN')).to be_nil
+    end
+  end
+
   it 'starts nothing where it cannot read to which history the data belongs' do
     FileUtils.rm(path('grastate.dat'))
     Dir.mkdir(path('grastate.dat'))
