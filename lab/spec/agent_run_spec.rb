@@ -27,6 +27,18 @@ RSpec.describe Lab::AgentRun do
     expect($stdout).to have_received(:puts).with('db1: two').ordered
   end
 
+  it 'shows only main steps, waits and trouble when it is to be brief, and keeps everything' do
+    allow(described_class).to receive(:brief).and_return(true)
+    lines = ['Info: Loading facts', 'Notice: /Stage[main]/Galera/File[/etc/x]/ensure: created',
+             'Notice: /Stage[main]/Main/Node[default]/Package[galera]/ensure: created',
+             'Notice: /Stage[main]/Main/Plan_process[m]: waiting for db2', 'Error: no', '+Notice: Applied catalog']
+    shown = []
+    allow($stdout).to receive(:puts) { |line| shown << line }
+    outcome = run(fake_machine.new('db1', "printf '%s\\n' #{lines.shelljoin}"))
+    expect(shown).to eq(['db1: Package[galera]/ensure: created', 'db1: waiting for db2', 'db1: Error: no'])
+    expect(outcome.output.lines(chomp: true)).to eq(lines)
+  end
+
   it 'gives each line to the block while the agent runs' do
     seen = []
     run(fake_machine.new('db1', 'echo one; echo two')) { |line| seen << line }

@@ -24,6 +24,20 @@ module Lab
     # Waits for a run that the member's watcher has started.
     BESIDE_WATCHER = %w[--waitforlock 1 --maxwaitforlock 300].freeze
 
+    # Resources whose changes are the main steps of a run.
+    STEP = %r{\ANotice: /Stage.*/((?:Package|Db_snapshot_install|Galera_bootstrap|Galera_member)\[.*|
+                                  Service\[[^\]]*\]/ensure:.*)}x.freeze
+
+    class << self
+      # Whether only the main steps, warnings and errors are shown.
+      attr_accessor :brief
+    end
+
+    # What is shown of a line then, or nil.
+    def self.summary(line)
+      line[STEP, 1] || line[/\ANotice: .*?\b(waiting for .*|Applied catalog.*)/, 1] || line[/\A(Warning|Error): .*/]
+    end
+
     # `lines` are pairs of the seconds since the start and the text that came then.
     Outcome = Struct.new(:name, :code, :seconds, :lines, keyword_init: true) do
       def output
@@ -90,7 +104,8 @@ module Lab
 
     def show(line)
       text = line.scrub.gsub(/\e\[[0-9;]*m/, '')
-      Shell.puts_locked("#{@machine.name}: #{text.chomp}") if @shown
+      shown = self.class.brief ? self.class.summary(text) : text.chomp
+      Shell.puts_locked("#{@machine.name}: #{shown}") if @shown && shown
       text
     end
   end

@@ -10,7 +10,7 @@ module Lab
 
     # Each command: what it takes, what it does, and what else there is to know.
     COMMANDS = {
-      'up' => ['[--members N] [--platform [MEMBER=]PLATFORM]... [--module ARCHIVE|--no-module]',
+      'up' => ['[--brief] [--members N] [--platform [MEMBER=]PLATFORM]... [--module ARCHIVE|--no-module]',
                'make and boot the machines, install module and orchestrator',
                'What is there and runs is left alone. `up --members 5` adds two machines to a lab of 3; the cluster
                 keeps the size it was declared with until `fresh`. Roots are built once. The newest archive in pkg/ is
@@ -18,9 +18,11 @@ module Lab
                 --platform says what members are made as: all of them, or (--platform db3=debian13) one, or (--platform
                 puppet=debian13) the server. A member that is there stays what it is until `fresh`, a server until
                 `down`.'],
-      'run' => ['MACHINE|all [-- AGENT OPTIONS]', 'puppet agent -t on one machine, or on all members at the same time',
+      'run' => ['[--brief] MACHINE|all [-- AGENT OPTIONS]',
+                'puppet agent -t on one machine, or on all members at the same time',
                 "Prints each machine's output as it comes, then a table of exit codes: 0 nothing to change, 2 changed,
-                 4 failures, 6 changed with failures, 1 the run failed. Exits 0 when every code is 0 or 2, else 1."],
+                 4 failures, 6 changed with failures, 1 the run failed. Exits 0 when every code is 0 or 2, else 1.
+                 With --brief, here and for `up`, only the main steps, warnings and errors are printed."],
       'status' => ['[--json]', "every member's own SQL status, beside the orchestrator's view",
                    'Exits 0 whatever it finds.'],
       'verify' => ['', 'status and the rows of the snapshot; exits 0 only if the cluster is whole and right', nil],
@@ -90,6 +92,7 @@ module Lab
       with_module = true
       platforms = {}
       parse(argv) do |options|
+        options.on('--brief') { AgentRun.brief = true }
         options.on('--members N', Integer) { |value| count = value }
         options.on('--platform [MEMBER=]PLATFORM') { |value| platforms.update(Platform.choice(value)) }
         options.on('--[no-]module [ARCHIVE]') { |value| value ? archive = value : with_module = false }
@@ -104,6 +107,7 @@ module Lab
     end
 
     def command_run(argv)
+      AgentRun.brief = argv.shift if argv.first == '--brief'
       machines = @cluster.select(argv.shift || raise(UsageError, 'run which machine? Name one, or say: all'))
       argv.shift if argv.first == '--'
       outcomes = @cluster.run(machines, *argv)
