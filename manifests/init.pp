@@ -33,12 +33,14 @@ class galera (
   $state_directory  = '/var/lib/galera-member'
   $dropin_directory = "/etc/systemd/system/${service_name}.service.d"
 
-  file { [$state_directory, $libexec_directory, $dropin_directory]:
-    ensure => directory,
-    owner  => 'root',
-    group  => 'root',
-    mode   => '0755',
+  $directory = { 'ensure' => 'directory', 'owner' => 'root', 'group' => 'root', 'mode' => '0755' }
+
+  file { $state_directory:
+    * => $directory,
   }
+
+  galera::shared_resource('file', $libexec_directory, $directory)
+  galera::shared_resource('file', $dropin_directory, $directory)
 
   # In the catalog itself: a run with a cached catalog must not fail because the server is down.
   $programs = ['start-mariadbd', 'fit-datadir', 'mark-datadir', 'find-mariadbd']

@@ -53,7 +53,8 @@ class galera::member (
   Hash[String[1], Any]           $parameters       = {},
 ) {
   include galera
-  contain $prerequisites
+  # Not contained: another profile may contain them, too, and come before this class.
+  include $prerequisites
 
   $options = $override_options.reduce($parameters['override_options'].lest || { {} }) |$all, $one| {
     [$section, $settings] = $one
@@ -66,22 +67,22 @@ class galera::member (
     *       => $options.empty ? { true => $parameters, default => $parameters + { 'override_options' => $options } },
   }
 
-  package { $packages:
-    ensure  => installed,
-    require => [Galera::Host['member'], Class[$prerequisites]],
+  $service  = $parameters['service_name'].lest || { $galera::service_name }
+  $prepared = [Galera::Host['member'], Class[$prerequisites]].flatten
+
+  $packages.each |$package| {
+    galera::shared_resource('package', $package, { 'ensure' => 'installed', 'require' => $prepared, 'before' => Service[$service] })
   }
 
-  $service = $parameters['service_name'].lest || { $galera::service_name }
+  # Stopped until the plan starts it.
+  galera::shared_resource('service', $service, { 'ensure' => 'stopped', 'enable' => $ensure == 'present', 'require' => $prepared })
 
-  service { $service:
-    ensure  => stopped, # until the plan starts it
-    enable  => $ensure == 'present',
-    require => Package[$packages],
-  }
+  # Of the packages that the site declares, only the server's is ordered. The others may be in any of its profiles.
+  Class[$prerequisites] -> Package[$packages[0]] -> Service[$service]
 
   if $snapshot {
     db_snapshot_install { 'member':
-      require => Package[$packages],
+      require => [$prepared, Package[$packages]].flatten,
       before  => Service[$service],
       *       => $snapshot,
     }
@@ -90,7 +91,7 @@ class galera::member (
   event { 'install_complete':
     to      => Galera::Host['member'],
     fire    => immediately,
-    require => Service[$service],
+    require => $prepared + [Service[$service]],
   }
 
   event { 'service_refreshed':
