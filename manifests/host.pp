@@ -80,7 +80,7 @@ define galera::host (
   Galera::Cluster_title              $cluster,
   Enum['present', 'absent']          $ensure                 = 'present',
   String[1]                          $host                   = $trusted['certname'],
-  Galera::Address                    $address                = $facts['networking']['ip'].lest || { $facts['networking']['ip6'] },
+  Optional[Galera::Address]          $address                = undef,
   Galera::Desired_role               $desired_role           = 'any',
   Optional[Galera::Orchestrator_url] $orchestrator_url       = undef,
   Integer[0, 3600]                   $wait                   = 120,
@@ -103,7 +103,7 @@ define galera::host (
   $parameters = {
     'cluster'                => $cluster,
     'host'                   => $host,
-    'address'                => $address,
+    'address'                => $address.lest || { galera::default_address() },
     'ip_versions'            => [$facts['networking']['ip'], $facts['networking']['ip6']] ? {
       [NotUndef, NotUndef] => 'both',
       [Undef, NotUndef]    => 'ipv6',

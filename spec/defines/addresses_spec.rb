@@ -58,5 +58,7 @@ RSpec.describe 'the address of a member' do
     end
     networking.clear
     expect { parameters }.to raise_error(Puppet::Error, /'address' expects .*a host name/)
+    networking['ip6'] = 'fe80::1'
+    expect { parameters('arbitrator') }.to raise_error(Puppet::Error, /have fe80::1: set the parameter/)
   end
 end
