@@ -7,16 +7,15 @@
 # @example The members of a cluster, by Hiera: their manifest says `include galera::member`
 #   # data/role/database.yaml
 #   galera::member::cluster: cluster_1
-#   galera::member::snapshot:
-#     source: puppet:///modules/shop/shop.sql.gz
-#     sha256: 5891b5b522d5df086d0ff0b110fbd9d21bb4fc7163af34d08286a2e846f6be03
+#   galera::member::snapshot_source: puppet:///modules/shop/shop.sql.gz
+#   galera::member::snapshot_sha256: 5891b5b522d5df086d0ff0b110fbd9d21bb4fc7163af34d08286a2e846f6be03
 #
 # @example With a repository and a firewall of your own, and transfers of state by mariabackup
 #   class { 'galera::member':
-#     cluster       => 'cluster_1',
-#     prerequisites => ['profile::mariadb_repository', 'profile::galera_firewall'],
-#     packages      => ['mariadb-server', 'mariadb-backup', 'openssl'],
-#     parameters    => { 'wsrep_sst_method' => 'mariabackup' },
+#     cluster          => 'cluster_1',
+#     prerequisites    => ['profile::mariadb_repository', 'profile::galera_firewall'],
+#     packages         => ['mariadb-server', 'mariadb-backup', 'openssl'],
+#     wsrep_sst_method => 'mariabackup',
 #   }
 #
 # @example With settings of the database
@@ -33,24 +32,98 @@
 # @param ensure
 #   `absent` removes the node from the cluster, stops its database and disables the service. Packages and data stay.
 # @param packages
-#   The packages to install, first the one of the database server.
+#   The packages to install, first the one of the database server. Other classes may declare them, too.
 # @param prerequisites
-#   Classes to apply before the packages, for example for a package repository or a firewall.
-# @param snapshot
-#   The first data of the database: parameters of a `db_snapshot_install`.
+#   Classes to apply before the packages, for example for a package repository or a firewall. They are included, not
+#   contained.
+# @param host
+#   The name of the member in the cluster. Default: the node's certname.
+# @param address
+#   The host name, IPv4 or IPv6 address at which the other members reach this one, without a port.
+#   Default: the node's IPv4 address (the fact `networking.ip`), or else its IPv6 address (`networking.ip6`).
+# @param desired_role
+#   The role that the member should get: `0` to lead when the cluster is formed, `follower` never to lead.
+#   Default: `any` free role.
+# @param orchestrator_url
+#   The URL of the orchestrator. Default: port 8146 of the node's Puppet Server, or of the first one in `server_list`.
+#   All members of a cluster must use the same orchestrator.
+# @param wait
+#   The number of seconds for which a run waits for other members at most. Keep it far below the agent's
+#   `runinterval`. Default: 120.
+# @param service_name
+#   The systemd service of the database. Default: `service_name` of the class `galera`, which installs the drop-ins.
+#   For another unit than `mariadb`, set that one.
+# @param datadir
+#   The data directory. It must exist and belong to the server's account, and may be empty. Existing data is not moved.
+#   Default: the one that `override_options` or the server's own option files set.
+# @param config_file
+#   The option file to which the cluster's settings are written. Default: `config_file` of the class `galera`.
+# @param wsrep_sst_method
+#   The method of full state transfers. With `rsync`, the default, the donor accepts no writes during a transfer.
+#   `mariabackup` needs the packages mariadb-backup and openssl; the members create the database account for it.
+# @param wsrep_provider
+#   The path of the Galera library. Default: `wsrep_provider` of the class `galera`.
+# @param wsrep_provider_options
+#   Options of the Galera library, such as `gcache.size=1G;gcs.fc_limit=64`. The options for TLS are added to them. Do
+#   not set this variable in an option file of your own, because that would replace them all. A change restarts nothing,
+#   and takes effect at the next start of each member.
+# @param sst_tls
+#   Whether state transfers are encrypted in a cluster with `replication_tls`. Default: only those by mariabackup.
+#   With `true`, rsync uses stunnel and needs the package stunnel4 on every member.
 # @param override_options
-#   Settings of MariaDB by section of the option file, as in `galera::host`. They are merged with those in
-#   `parameters` and take precedence.
+#   Settings of MariaDB by section of the option file, as in `galera::host`. Values may be `Sensitive` or `Deferred`.
+#   A change restarts the members one at a time.
+# @param package_ensure
+#   `latest` or a version, to upgrade the package of the database server. Members are upgraded and restarted one at a
+#   time, while all are Synced. Default: no upgrades.
+# @param package_name
+#   The package to which `package_ensure` applies. Default: `mariadb-server`.
+# @param snapshot_source
+#   The first data of the database, a SQL dump or a copy made by mariabackup: an absolute path on the node or a
+#   `puppet:///` URL. It is loaded only into a data directory without user data; see `db_snapshot_install`.
+# @param snapshot_sha256
+#   The SHA-256 of the snapshot, as `sha256sum` prints it. Required with `snapshot_source`.
+# @param snapshot_schema
+#   The schema for a dump that names none. It is created if it is missing.
+# @param snapshot_format
+#   The format that the snapshot must have. Default: `auto`, which accepts both.
+# @param snapshot_timeout
+#   The number of seconds for loading a dump, or for unpacking and preparing a copy. Default: 3600.
+# @param snapshot_user
+#   The account that loads the snapshot and owns the data directory. Default: `mysql`.
+# @param snapshot
+#   Parameters of `db_snapshot_install` as a hash. A `snapshot_` parameter takes precedence over its key here.
 # @param parameters
-#   Other parameters of `galera::host`.
+#   Parameters of `galera::host` as a hash. A parameter of this class takes precedence over its key here;
+#   `override_options` are merged setting by setting.
 class galera::member (
-  Galera::Cluster_title          $cluster,
-  Enum['present', 'absent']      $ensure           = 'present',
-  Array[String[1], 1]            $packages         = ['mariadb-server'],
-  Array[String[1]]               $prerequisites    = [],
-  Optional[Hash[String[1], Any]] $snapshot         = undef,
-  Galera::Override_options       $override_options = {},
-  Hash[String[1], Any]           $parameters       = {},
+  Galera::Cluster_title                                      $cluster,
+  Enum['present', 'absent']                                  $ensure                 = 'present',
+  Array[String[1], 1]                                        $packages               = ['mariadb-server'],
+  Array[String[1]]                                           $prerequisites          = [],
+  Optional[String[1]]                                        $host                   = undef,
+  Optional[Galera::Address]                                  $address                = undef,
+  Optional[Galera::Desired_role]                             $desired_role           = undef,
+  Optional[Galera::Orchestrator_url]                         $orchestrator_url       = undef,
+  Optional[Integer[0, 3600]]                                 $wait                   = undef,
+  Optional[Galera::Service_name]                             $service_name           = undef,
+  Optional[Galera::Absolute_path]                            $datadir                = undef,
+  Optional[Galera::Absolute_path]                            $config_file            = undef,
+  Optional[Galera::Sst_method]                               $wsrep_sst_method       = undef,
+  Optional[Galera::Absolute_path]                            $wsrep_provider         = undef,
+  Optional[String[1]]                                        $wsrep_provider_options = undef,
+  Optional[Boolean]                                          $sst_tls                = undef,
+  Galera::Override_options                                   $override_options       = {},
+  Optional[String[1]]                                        $package_ensure         = undef,
+  Optional[String[1]]                                        $package_name           = undef,
+  Optional[Variant[Pattern[/\A(\/|puppet:\/\/)/], Deferred]] $snapshot_source        = undef,
+  Optional[Variant[Pattern[/\A\h{64}\z/], Deferred]]         $snapshot_sha256        = undef,
+  Optional[Variant[String[1, 64], Deferred]]                 $snapshot_schema        = undef,
+  Optional[Enum['auto', 'sql', 'mariabackup']]               $snapshot_format        = undef,
+  Optional[Integer[1]]                                       $snapshot_timeout       = undef,
+  Optional[String[1]]                                        $snapshot_user          = undef,
+  Optional[Hash[String[1], Any]]                             $snapshot               = undef,
+  Hash[String[1], Any]                                       $parameters             = {},
 ) {
   include galera
   # Not contained: another profile may contain them, too, and come before this class.
@@ -61,13 +134,40 @@ class galera::member (
     $all + { $section => ($all[$section].lest || { {} }) + $settings }
   }
 
+  $host_parameters = $parameters + {
+    'host'                   => $host,
+    'address'                => $address,
+    'desired_role'           => $desired_role,
+    'orchestrator_url'       => $orchestrator_url,
+    'wait'                   => $wait,
+    'service_name'           => $service_name,
+    'datadir'                => $datadir,
+    'config_file'            => $config_file,
+    'wsrep_sst_method'       => $wsrep_sst_method,
+    'wsrep_provider'         => $wsrep_provider,
+    'wsrep_provider_options' => $wsrep_provider_options,
+    'sst_tls'                => $sst_tls,
+    'override_options'       => $options.empty ? { true => undef, default => $options },
+    'package_ensure'         => $package_ensure,
+    'package_name'           => $package_name,
+  }.filter |$_, $value| { $value =~ NotUndef }
+
+  $snapshot_parameters = $snapshot.lest || { {} } + {
+    'source'  => $snapshot_source,
+    'sha256'  => $snapshot_sha256,
+    'schema'  => $snapshot_schema,
+    'format'  => $snapshot_format,
+    'timeout' => $snapshot_timeout,
+    'user'    => $snapshot_user,
+  }.filter |$_, $value| { $value =~ NotUndef }
+
   galera::host { 'member':
     ensure  => $ensure,
     cluster => $cluster,
-    *       => $options.empty ? { true => $parameters, default => $parameters + { 'override_options' => $options } },
+    *       => $host_parameters,
   }
 
-  $service  = $parameters['service_name'].lest || { $galera::service_name }
+  $service  = $host_parameters['service_name'].lest || { $galera::service_name }
   $prepared = [Galera::Host['member'], Class[$prerequisites]].flatten
 
   $packages.each |$package| {
@@ -80,11 +180,15 @@ class galera::member (
   # Of the packages that the site declares, only the server's is ordered. The others may be in any of its profiles.
   Class[$prerequisites] -> Package[$packages[0]] -> Service[$service]
 
-  if $snapshot {
+  if $snapshot or $snapshot_source or $snapshot_sha256 {
+    unless $snapshot_parameters['source'] and $snapshot_parameters['sha256'] {
+      fail('galera::member: a snapshot needs both snapshot_source and snapshot_sha256')
+    }
+
     db_snapshot_install { 'member':
       require => [$prepared, Package[$packages]].flatten,
       before  => Service[$service],
-      *       => $snapshot,
+      *       => { 'service' => $service } + $snapshot_parameters,
     }
   }
 

@@ -44,6 +44,35 @@ RSpec.describe 'galera::member' do
     end
   end
 
+  context 'with typed parameters' do
+    for_host = { host: 'db', address: '192.0.2.7', desired_role: 0, orchestrator_url: 'https://puppet:8146', wait: 0,
+                 service_name: 'other', datadir: '/data', config_file: '/etc/a.cnf', wsrep_sst_method: 'mariabackup',
+                 wsrep_provider: '/a.so', wsrep_provider_options: 'gcache.size=1G', sst_tls: false,
+                 override_options: { 'mysqld' => { 'port' => 1 } }, package_ensure: 'latest', package_name: 'server' }
+    for_snapshot = { source: '/srv/shop.sql', sha256: 'a' * 64, schema: 'shop', format: 'sql', timeout: 9, user: 'db' }
+
+    it 'passes on all that galera::host and the snapshot have' do
+      params.merge!(for_host, for_snapshot.transform_keys { |name| :"snapshot_#{name}" })
+      is_expected.to contain_galera__host('member').with(for_host)
+      is_expected.to contain_db_snapshot_install('member').with(for_snapshot).with_service('other')
+                                                          .that_comes_before('Service[other]')
+      names = catalogue.resource('Galera::Host[member]').resource_type.arguments.keys.map(&:to_sym)
+      expect(for_host.keys).to match_array(names - %i[cluster ensure])
+    end
+
+    it 'prefers them to the hashes, and takes the rest from there' do
+      params.merge!(sst_tls: false, parameters: { 'sst_tls' => true, 'wait' => 7 },
+                    snapshot_source: '/new.sql', snapshot: { 'source' => '/old.sql', 'sha256' => 'a' * 64 })
+      is_expected.to contain_galera__host('member').with_sst_tls(false).with_wait(7).with_desired_role('any')
+      is_expected.to contain_db_snapshot_install('member').with_source('/new.sql').with_sha256('a' * 64)
+    end
+
+    it 'refuses a snapshot without a checksum' do
+      params[:snapshot_source] = '/srv/shop.sql'
+      is_expected.to compile.and_raise_error(/needs both snapshot_source and snapshot_sha256/)
+    end
+  end
+
   context 'with settings of the database' do
     let(:for_the_host) do
       { 'mysqld' => { 'max_connections' => 1, 'replicate-do-db' => %w[a b] }, 'mysqldump' => { 'quick' => true } }
