@@ -51,8 +51,8 @@
 # @param service_name
 #   The systemd service of the database. Default: `service_name` of the class `galera`.
 # @param datadir
-#   The data directory. Default: the one that the server's own option files set before the first run. Setting it only in
-#   `override_options` is too late.
+#   The data directory. It must exist and belong to the server's account, and may be empty. Existing data is not moved.
+#   Default: the one that `override_options` or the server's own option files set.
 # @param config_file
 #   The option file to which the cluster's settings are written. Default: `config_file` of the class `galera`.
 # @param wsrep_sst_method
@@ -70,7 +70,8 @@
 # @param override_options
 #   Further settings of MariaDB by section of the option file, such as `{ 'mysqld' => { 'max_connections' => 500 } }`.
 #   A change restarts the members one at a time. Settings that are fixed when the data directory is created, such as
-#   `innodb_page_size` and `lower_case_table_names`, have an effect only before that.
+#   `innodb_page_size` and `lower_case_table_names`, have an effect only before that. The format is that of
+#   `Galera::Override_options`, and a value may also be `Deferred`.
 # @param package_ensure
 #   `latest` or a version, to upgrade the package of the database server. Members are upgraded and restarted one at a
 #   time, while all are Synced. Default: no upgrades.
@@ -91,9 +92,9 @@ define galera::host (
   Optional[Galera::Absolute_path]    $wsrep_provider         = undef,
   Optional[String[1]]                $wsrep_provider_options = undef,
   Optional[Boolean]                  $sst_tls                = undef,
-  Galera::Override_options           $override_options       = {},
   Optional[String[1]]                $package_ensure         = undef,
   Optional[String[1]]                $package_name           = undef,
+  Hash[String[1], Hash[String[1], Optional[Variant[Galera::Option_value, Deferred, Sensitive[Deferred], Array]]]] $override_options = {},
 ) {
   contain galera
 
@@ -117,7 +118,7 @@ define galera::host (
     'wsrep_provider'         => $wsrep_provider.lest || { $galera::wsrep_provider },
     'wsrep_provider_options' => $wsrep_provider_options,
     'sst_tls'                => $sst_tls,
-    'override_options'       => $override_options ? { Hash[Any, Any, 1] => $override_options, default => undef },
+    'override_options'       => $override_options ? { Hash[Any, Any, 1] => galera::checked_options($override_options), default => undef },
     'package_ensure'         => $package_ensure,
     'package_name'           => $package_name,
   }.filter |$_, $value| { $value != undef }

@@ -113,7 +113,6 @@ class galera::member (
   Optional[Galera::Absolute_path]                            $wsrep_provider         = undef,
   Optional[String[1]]                                        $wsrep_provider_options = undef,
   Optional[Boolean]                                          $sst_tls                = undef,
-  Galera::Override_options                                   $override_options       = {},
   Optional[String[1]]                                        $package_ensure         = undef,
   Optional[String[1]]                                        $package_name           = undef,
   Optional[Variant[Pattern[/\A(\/|puppet:\/\/)/], Deferred]] $snapshot_source        = undef,
@@ -124,6 +123,7 @@ class galera::member (
   Optional[String[1]]                                        $snapshot_user          = undef,
   Optional[Hash[String[1], Any]]                             $snapshot               = undef,
   Hash[String[1], Any]                                       $parameters             = {},
+  Hash[String[1], Hash[String[1], Optional[Variant[Galera::Option_value, Deferred, Sensitive[Deferred], Array]]]] $override_options = {},
 ) {
   include galera
   # Not contained: another profile may contain them, too, and come before this class.

@@ -19,7 +19,9 @@ RSpec.shared_context "with a site's catalog" do
   before do
     Puppet[:log_level] = 'notice'
     allow(PuppetX::Plan::Checker).to receive(:check)
-    allow(Puppet::Node::Facts).to receive(:new).and_wrap_original { |make, name, _| make.call(name, site_facts.dup) }
+    allow(Puppet::Node::Facts).to receive(:new).and_wrap_original do |make, name, _|
+      make.call(name, site_facts.dup)
+    end
   end
 
   def modulepath

@@ -93,7 +93,10 @@ Puppet::Type.newtype(:plan_process) do
   end
 
   newparam(:parameters) do
-    desc "Values for the plan's public variables, by name."
+    desc <<~DOC
+      Values for the plan's public variables, by name. `Deferred` values are resolved before the first resource. Wrap a
+      secret one in `Sensitive`, even if its function returns a `Sensitive`.
+    DOC
 
     validate do |value|
       raise Puppet::Error, "`parameters` is a hash by name, not a #{value.class}" unless value.is_a?(Hash)

@@ -2,6 +2,7 @@
 
 require 'fileutils'
 require 'json'
+require_relative 'deferred_values'
 require_relative 'kept'
 require_relative 'native'
 require_relative 'rich_data'
@@ -168,6 +169,7 @@ module PuppetX
       end
 
       def open_session
+        host[:parameters] = DeferredValues.resolve(host[:parameters]) if host[:parameters]
         Native.load unless @session_class
         FileUtils.mkdir_p(File.dirname(state_file), mode: 0o750) unless noop?
         @session = (@session_class || ::PlanEngine::Session).open(RichData.dump(configuration))
