@@ -54,6 +54,11 @@ Puppet::Type.newtype(:db_snapshot_install) do
     provider.plan_data
   end
 
+  def datadirs_of_host
+    require_relative '../../puppet_x/galera/snapshot/data_settings'
+    PuppetX::Galera::Snapshot::DataSettings.datadirs(catalog)
+  end
+
   newparam(:name, namevar: true) do
     desc 'A name for the snapshot.'
   end
@@ -78,7 +83,7 @@ Puppet::Type.newtype(:db_snapshot_install) do
   end
 
   newparam(:datadir) do
-    desc 'The data directory of mariadbd. The default means the one that its configuration sets.'
+    desc 'The data directory of mariadbd. The default means the one that `galera::host` or its configuration sets.'
     defaultto '/var/lib/mysql'
     validate { |value| PuppetX::Galera::Parameters.check_absolute_path('datadir', value) }
     munge { |value| value == '/' ? value : value.chomp('/') }
@@ -140,5 +145,5 @@ Puppet::Type.newtype(:db_snapshot_install) do
     end
   end
 
-  autorequire(:file) { [self[:source], self[:datadir]] }
+  autorequire(:file) { [self[:source], self[:datadir], *datadirs_of_host.values].grep(String) }
 end

@@ -46,6 +46,7 @@ Puppet::Type.newtype(:galera_observe) do
     | `grant` | id of a grant whose token mariadbd has not consumed, or undef |
     | `config_file`, `wsrep_provider` | the parameters of these names, or the files of this node: an option file that the server reads, and the library of Galera's package |
     | `datadir` | the data directory that was checked |
+    | `sets_datadir` | whether `config_file` has to set that directory |
     | `stunnel` | whether the program `stunnel` is there, with which rsync can encrypt |
     | `own_sync_binlog` | whether an option file or an argument of the server sets `sync_binlog` to something else than 1 |
     | `error_log` | the error log of the server, or undef if it writes to the journal |
@@ -84,6 +85,10 @@ Puppet::Type.newtype(:galera_observe) do
     desc 'The data directory of mariadbd. The default means the one that its configuration sets.'
     defaultto '/var/lib/mysql'
     validate { |value| PuppetX::Galera::Parameters.check_absolute_path('datadir', value) }
+  end
+
+  newparam(:overridden_datadir) do
+    desc 'The data directory that `override_options` set, and that the configuration may not have yet.'
   end
 
   newparam(:config_file) do

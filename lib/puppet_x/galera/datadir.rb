@@ -51,6 +51,10 @@ module PuppetX
         new(named == DEFAULT ? server.datadir : named)
       end
 
+      def self.same?(one, other)
+        File.expand_path(one) == File.expand_path(other) || File.identical?(one, other)
+      end
+
       def initialize(path)
         @path = path
       end

@@ -20,7 +20,7 @@ module PuppetX
       def datadir
         its = server.datadir
         found = Datadir.of(resource[:datadir], server)
-        return found if same_place?(its, found.path)
+        return found if Datadir.same?(its, found.path)
 
         raise Puppet::Error, "the server's configuration says datadir = #{its}, and #{resource.ref} is about " \
                              "#{resource[:datadir]}: give galera::host the right one, as 'datadir' in its parameters"
@@ -28,10 +28,6 @@ module PuppetX
 
       def marks
         DataMarks.new(datadir)
-      end
-
-      def same_place?(one, other)
-        File.expand_path(one) == File.expand_path(other) || File.identical?(one, other)
       end
 
       def server

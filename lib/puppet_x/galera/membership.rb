@@ -14,11 +14,11 @@ module PuppetX
       # is asked. Where neither can be told it may be a member.
       def traces?(datadir = Datadir::DEFAULT)
         server = Server.new
-        files = Datadir.of(datadir, server)
-        return true if files.recorded_position.uuid
+        places = [Datadir.of(datadir, server), Datadir.new(server.datadir)].uniq(&:path)
+        return true if places.any? { |files| files.recorded_position.uuid }
 
         status = server.status
-        status.sql != 'none' && (!status.disconnected? || files.user_data?)
+        status.sql != 'none' && (!status.disconnected? || places.any?(&:user_data?))
       rescue SystemCallError, Server::Unreadable
         true
       end

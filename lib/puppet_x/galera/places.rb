@@ -16,7 +16,9 @@ module PuppetX
       # What garbd's service reads: each package brings the one that it means.
       ARBITRATOR = %w[/etc/default/garb /etc/sysconfig/garb].freeze
       LIBRARIES = %w[/usr/lib/galera/libgalera_smm.so /usr/lib64/galera-4/libgalera_smm.so
-                     /usr/lib64/galera/libgalera_smm.so].freeze
+                     /usr/lib64/galera/libgalera_smm.so /usr/lib/galera/libgalera_enterprise_smm.so
+                     /usr/lib64/galera/libgalera_enterprise_smm.so
+                     /usr/lib64/galera-enterprise-4/libgalera_enterprise_smm.so].freeze
 
       def initialize(command)
         @command = command

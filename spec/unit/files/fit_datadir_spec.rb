@@ -136,6 +136,38 @@ RSpec.describe 'fit-datadir' do
     end
   end
 
+  context 'when it has no system tables' do
+    before do
+      settings
+      FileUtils.rm_r(path('data'))
+      FileUtils.mkdir_p([path('data/lost+found'), path('state/token')])
+      FileUtils.touch(path('state/token/bootstrap'))
+    end
+
+    it 'initialises it for a bootstrap' do
+      expect(fit(GALERA_STATE_DIR: path('state'))).to eq([0, %w[lost+found made-anew mysql]])
+    end
+
+    it 'leaves it empty for a state transfer' do
+      expect(fit(GALERA_STATE_DIR: path('nowhere'))).to eq([0, %w[lost+found]])
+    end
+
+    it 'puts other files aside, and tries again after a failure' do
+      FileUtils.touch(path('data/ibdata1'))
+      File.write(path('exit'), "1\n")
+      expect(fit(GALERA_STATE_DIR: path('state')).first).to eq(255)
+      File.write(path('exit'), "0\n")
+      code, files = fit(GALERA_STATE_DIR: path('state'))
+      expect([code, files.drop(1)]).to eq([0, %w[lost+found made-anew mysql]])
+      expect(Dir.children(path("data/#{files.first}"))).to eq(['ibdata1'])
+    end
+
+    it "does not give a cluster's state UUID to empty data" do
+      File.write(path('data/grastate.dat'), "uuid:    6ccbd2e1-52e0-4556-997b-db403b6cfe72\n")
+      expect(fit(GALERA_STATE_DIR: path('state'))).to eq([0, %w[grastate.dat lost+found]])
+    end
+  end
+
   it 'makes anew what a first start left that failed' do
     File.write(path('data/grastate.dat'), "uuid:    00000000-0000-0000-0000-000000000000\nseqno:   -1\n")
     expect(fit).to eq([0, %w[made-anew mysql]])

@@ -20,13 +20,14 @@ RSpec.describe 'the settings of a user in the configuration file' do
       public Optional[String] $library_here = undef
       public Optional[Boolean] $stunnel = undef
       public Optional[Boolean] $own_sync_binlog = undef
+      public Boolean $sets_datadir = false
       output Any answers
 
       action answer {
         _ <- start
         $the_replication = $how
         $here = { config_file => $file_here, wsrep_provider => $library_here, stunnel => $stunnel,
-                  own_sync_binlog => $own_sync_binlog }
+                  own_sync_binlog => $own_sync_binlog, sets_datadir => $sets_datadir, datadir => '/data' }
         true -> ready
       }
 
@@ -82,6 +83,22 @@ RSpec.describe 'the settings of a user in the configuration file' do
     expect(files.map(&:first)).to eq(%w[/etc/mysql/mariadb.conf.d/80-galera.cnf /etc/my.cnf.d/zz-galera.cnf])
     expect(files.map { |_, text| text[/^wsrep_provider += (.*)/, 1] })
       .to eq(%w[/usr/lib/galera/libgalera_smm.so /usr/lib64/galera-4/libgalera_smm.so])
+  end
+
+  it 'sets the data directory where the check of the node asks for it, without a restart' do
+    without, with = [false, true].map { |sets| plan({}, sets_datadir: sets) }
+    expect(read(without[:resource]['content'], 'mysqld')).to be_empty
+    expect(read(with[:resource]['content'], 'mysqld')).to eq([%w[datadir /data]])
+    expect(with[:resource]['content']).to include("# The parameter datadir\n")
+    expect(with[:restart]).to eq(without[:restart])
+  end
+
+  it "has MariaDB Enterprise use the module's certificates, and leaves its own TLS alone without them" do
+    enterprise = { library_here: '/usr/lib/galera/libgalera_enterprise_smm.so' }
+    modes = [plan({}, **enterprise), plan({}, how: 'plain', **enterprise), plan({})].map do |made|
+      read(made[:resource]['content'], 'galera').to_h['loose-wsrep_ssl_mode']
+    end
+    expect(modes).to eq(['PROVIDER', nil, nil])
   end
 
   # As Enterprise Linux has it: root without a password. What the user says comes after the plan's word.

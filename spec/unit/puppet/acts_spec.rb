@@ -24,7 +24,8 @@ RSpec.describe 'The types with which plans act' do
   it 'goes by no other data directory than the server' do
     allow(server).to receive(:datadir).and_return('/data/mysql')
     made = resource(:galera_observe)
-    expect { made.plan_data }.to raise_error(Puppet::Error, %r{says datadir = /data/mysql, .* as 'datadir' in its par})
+    expect { resource(:galera_member).provider.send(:datadir) }
+      .to raise_error(Puppet::Error, %r{says datadir = /data/mysql, .* as 'datadir' in its par})
     File.symlink(directory, link = "#{directory}-link")
     allow(server).to receive(:datadir).and_return(link)
     expect(made.plan_data).to include('user_data' => false)

@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../../../puppet_x/galera/member_state'
+require_relative '../../../puppet_x/galera/next_datadir'
 require_relative '../../../puppet_x/galera/server'
 require_relative '../../../puppet_x/galera/snapshot/format'
 require_relative '../../../puppet_x/galera/snapshot/installation'
@@ -43,7 +44,10 @@ Puppet::Type.type(:db_snapshot_install).provide(:mariadb) do
   end
 
   def datadir
-    PuppetX::Galera::Datadir.of(resource[:datadir], server)
+    named = resource[:datadir]
+    return PuppetX::Galera::Datadir.new(named) unless named == PuppetX::Galera::Datadir::DEFAULT
+
+    PuppetX::Galera::NextDatadir.new(server, unit, **resource.datadirs_of_host).datadir
   end
 
   private

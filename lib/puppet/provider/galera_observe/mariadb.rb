@@ -2,6 +2,7 @@
 
 require_relative '../../../puppet_x/galera/binlog_sync'
 require_relative '../../../puppet_x/galera/machine'
+require_relative '../../../puppet_x/galera/next_datadir'
 require_relative '../../../puppet_x/galera/places'
 require_relative '../../../puppet_x/galera/reach'
 require_relative '../../../puppet_x/galera/running_settings'
@@ -48,7 +49,17 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
   def places
     found = PuppetX::Galera::Places.new(server.command)
     file, library = %i[config_file wsrep_provider].map { |name| resource[name] }
-    { 'config_file' => file && found.settings(file), 'wsrep_provider' => library && found.library(library) }
+    file &&= found.settings(file)
+    { 'config_file' => file, 'wsrep_provider' => library && found.library(library),
+      'sets_datadir' => next_datadir.belongs_in?(file) }
+  end
+
+  def datadir
+    next_datadir.datadir
+  end
+
+  def next_datadir
+    PuppetX::Galera::NextDatadir.new(server, unit, named: resource[:datadir], overridden: resource[:overridden_datadir])
   end
 
   # Why a server that had been started has ended by a failure, in its own words; nil for every other. Where it is held

@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../../plan/deferred_values'
 require_relative '../command'
 require_relative '../option_files'
 
@@ -28,11 +29,15 @@ module PuppetX
 
         # What the catalog says for the server on +datadir+, as arguments of mariadbd.
         def of_catalog(catalog, datadir)
-          hosts = catalog.resources.select do |resource|
-            resource.type == :plan_process && resource[:plan] == 'galera::host' &&
-              (parameters(resource)['datadir'] || '/var/lib/mysql') == datadir
+          same = hosts(catalog).select do |host|
+            datadir == '/var/lib/mysql' || datadirs_in(host).value?(datadir)
           end
-          hosts.flat_map { |host| arguments(parameters(host)['override_options'] || {}) }
+          same.flat_map { |host| arguments(host['override_options'] || {}) }
+        end
+
+        # The data directories that the catalog sets, as NextDatadir takes them.
+        def datadirs(catalog)
+          datadirs_in(hosts(catalog).first || {})
         end
 
         # Is there one, in +arguments+ or in the server's configuration files, that an installation keeps?
@@ -43,18 +48,38 @@ module PuppetX
           (arguments + configured.out.lines(chomp: true)).any? { |argument| canonical(argument).match?(LASTING) }
         end
 
-        def parameters(resource)
-          resource[:parameters] || {}
+        # The parameters of each galera::host
+        def hosts(catalog)
+          catalog.resources.select { |resource| resource.type == :plan_process && resource[:plan] == 'galera::host' }
+                 .map { |resource| resource[:parameters] }.grep(Hash)
         end
-        private_class_method :parameters
+        private_class_method :hosts
 
+        def datadirs_in(host)
+          _, path = of_server(host['override_options'] || {}).reverse.find { |name, _| canonical(name) == 'datadir' }
+          { named: host['datadir'], overridden: path && text('datadir', path) }
+        end
+        private_class_method :datadirs_in
+
+        def of_server(sections)
+          sections.select { |section, _| section.to_s.match?(SECTIONS) }.values.flat_map(&:to_a)
+        end
+        private_class_method :of_server
+
+        # A value is still Deferred if its function has failed; nothing may be loaded without the setting.
         def arguments(sections)
-          settings = sections.select { |section, _| section.to_s.match?(SECTIONS) }.values.flat_map(&:to_a)
-          settings.select { |name, _| canonical(name).match?(NAMES) }.flat_map do |name, value|
-            [value].flatten.compact.map { |one| "--#{name}=#{unquoted(one.to_s)}" }
+          of_server(sections).select { |name, _| canonical(name).match?(NAMES) }.flat_map do |name, value|
+            [Plan::DeferredValues.resolve(value)].flatten.compact.map { |one| "--#{name}=#{text(name, one)}" }
           end
         end
         private_class_method :arguments
+
+        # Each Deferred value is Sensitive. The password of a key file must not appear in a command line.
+        def text(name, value)
+          value = value.unwrap if value.respond_to?(:unwrap) && !canonical(name).end_with?('filekey')
+          unquoted(value.to_s)
+        end
+        private_class_method :text
 
         # As the file that the plan writes would be read.
         def unquoted(text)

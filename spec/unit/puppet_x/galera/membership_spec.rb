@@ -41,11 +41,11 @@ RSpec.describe PuppetX::Galera::Membership do
     expect(described_class.traces?(File.join(@datadir, 'none'))).to be(false)
   end
 
-  it 'is looked for where the server has its data, unless the catalog names another place' do
+  it 'is looked for where the server has its data, even if the catalog names another place' do
     server('Disconnected')
     grastate('1b4e28ba-2fa1-11d2-883f-0016d3cca427')
     allow_any_instance_of(PuppetX::Galera::Server).to receive(:datadir).and_return(@datadir)
-    expect([described_class.traces?, described_class.traces?(File.join(@datadir, 'other'))]).to eq([true, false])
+    expect([described_class.traces?, described_class.traces?(File.join(@datadir, 'other'))]).to eq([true, true])
     allow_any_instance_of(PuppetX::Galera::Server).to receive(:datadir).and_raise(PuppetX::Galera::Server::Unreadable)
     expect(described_class.traces?).to be(true)
   end

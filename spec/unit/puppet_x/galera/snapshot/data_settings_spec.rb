@@ -21,6 +21,14 @@ RSpec.describe PuppetX::Galera::Snapshot::DataSettings do
       .to eq(%w[--lower_case_table_names=1 --innodb-page-size=8k --sql_mode=ANSI_QUOTES --innodb_strict_mode=false])
   end
 
+  it 'may be Sensitive, as Deferred ones are, but no password of a key file gets into a command line' do
+    hidden = Puppet::Pops::Types::PSensitiveType::Sensitive
+    found = of('mysqld' => { 'innodb_page_size' => hidden.new('8k'),
+                             'file_key_management_filekey' => hidden.new('pw') })
+    expect(found.first).to eq('--innodb_page_size=8k')
+    expect(found.join).not_to include('pw')
+  end
+
   it 'are of the sections that a server reads, and of the server with this data directory' do
     sections = { 'client' => { 'character_set_client' => 'x' }, 'mariadb-10.11' => { 'innodb_page_size' => '4k' } }
     expect([of(sections), of(sections, nil, '/data'), of(sections, '/data', '/data')])
