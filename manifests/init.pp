@@ -59,9 +59,27 @@ class galera (
   if $facts.dig('os', 'selinux', 'enabled') == true {
     $shell = '/bin/sh '
     file { "${state_directory}/tls":
-      ensure  => directory,
-      recurse => true,
       seltype => 'mysqld_etc_t',
+      *       => $directory,
+    }
+
+    # The label must be in the policy to survive a relabel. semodule is always there, unlike semanage.
+    $policy = "${state_directory}/galera_member.cil"
+
+    file { $policy:
+      ensure  => file,
+      owner   => 'root',
+      group   => 'root',
+      mode    => '0644',
+      content => "(filecon \"${state_directory}/tls(/.*)?\" any (system_u object_r mysqld_etc_t ((s0) (s0))))\n",
+    }
+
+    exec { 'label the key of a Galera member for SELinux':
+      command  => "semodule --install ${policy} && restorecon -R ${state_directory}/tls",
+      unless   => "matchpathcon -n ${state_directory}/tls/member.pem | grep -q :mysqld_etc_t:",
+      provider => shell,
+      path     => ['/usr/sbin', '/usr/bin', '/sbin', '/bin'],
+      require  => File[$policy, "${state_directory}/tls"],
     }
   } else {
     $shell = ''
@@ -129,6 +147,7 @@ class galera (
         'state_directory' => $state_directory,
         'mariadbd'        => $own_mariadbd,
         'shell'           => $shell,
+        'suse'            => $facts.dig('os', 'family') == 'Suse',
     }),
     require => File["${dropin_directory}/zz-galera.conf"],
   }

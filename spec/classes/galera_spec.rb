@@ -74,9 +74,36 @@ RSpec.describe 'galera' do
         .with_content(%r{^ExecCondition=/bin/sh /usr/libexec/galera/fit-datadir$})
       is_expected.to contain_file(start)
         .with_content(%r{^ExecStart=/bin/sh /usr/libexec/galera/start-mariadbd \$MYSQLD_OPTS})
-      is_expected.to contain_file('/var/lib/galera-member/tls').with_seltype('mysqld_etc_t').with_recurse(true)
-                                                               .without_mode.without_owner
     end
+
+    it 'lets mariadbd enter the directory of its key under any umask, and leaves the mode of the key alone' do
+      is_expected.to contain_file('/var/lib/galera-member/tls')
+        .with_seltype('mysqld_etc_t').with_mode('0755').without_recurse
+    end
+
+    it "puts the key's label into the policy, so that it survives a relabel" do
+      is_expected.to contain_file('/var/lib/galera-member/galera_member.cil')
+        .with_content(%r{^\(filecon "/var/lib/galera-member/tls\(/\.\*\)\?" any .* mysqld_etc_t })
+      is_expected.to contain_exec('label the key of a Galera member for SELinux')
+        .with_command(%r{\Asemodule --install /var/lib/galera-member/galera_member.cil && restorecon -R })
+        .that_requires('File[/var/lib/galera-member/galera_member.cil]')
+    end
+  end
+
+  context 'when on SUSE' do
+    let(:facts) { { 'os' => { 'family' => 'Suse' } } }
+
+    it "keeps the unit from starting a server of its own after an update, and upgrades the member's server" do
+      is_expected.to contain_file(dropin)
+        .with_content(%r{^ExecCondition=\+/usr/bin/rm -f /var/lib/misc/.mariadb_run_upgrade$})
+        .with_content(%r{^ExecStartPost=-\+/usr/bin/setpriv --reuid=mysql .* /usr/bin/mariadb-upgrade })
+    end
+  end
+
+  it { is_expected.to contain_file(dropin).without_content(/upgrade/) }
+
+  it 'does not recommend MYSQLD_OPTS, which MariaDB 12.3 deprecates' do
+    is_expected.to contain_file(start).without_content(/^#.*MYSQLD_OPTS/)
   end
 
   context 'without SELinux' do
