@@ -8,6 +8,9 @@ RSpec.describe "A data directory that is not in the server's configuration yet" 
 
   let(:wanted) { Dir.mktmpdir.tap { |path| File.chown(Etc.getpwnam('nobody').uid, nil, path) if Process.uid.zero? } }
 
+  # Hidden, or it would count as a schema.
+  let(:state) { PuppetX::Galera::MemberState.new(File.join(directory, '.state'), File.join(directory, '.run')) }
+
   after { FileUtils.rm_rf(wanted) }
 
   def observed(how = :datadir, **more)
