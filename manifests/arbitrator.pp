@@ -71,5 +71,7 @@ define galera::arbitrator (
     takes_over   => [['Service', $service_name]],
     acts_by      => [],
     trusted      => $trusted,
+    formerly     => galera::former_admissions($cluster, $process),
+    named_by     => ['host'],
   }
 }

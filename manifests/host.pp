@@ -35,7 +35,7 @@
 #   database. Package, data, the cluster's option file, the systemd drop-in and `/var/lib/galera-member` stay on the
 #   node.
 # @param host
-#   The name of the member in the cluster.
+#   The name of the member in the cluster. Once its database has been started, the member keeps the name that it has.
 # @param address
 #   The host name, IPv4 or IPv6 address at which the other members reach this one, without a port.
 #   Default: the node's IPv4 address (the fact `networking.ip`), or else its IPv6 address (`networking.ip6`).
@@ -134,5 +134,7 @@ define galera::host (
     takes_over   => [['Service', $service]],
     acts_by      => ['Galera_bootstrap', 'Galera_member'],
     trusted      => $trusted,
+    formerly     => galera::former_admissions($cluster, "Galera::Host[${title}]"),
+    named_by     => ['host'],
   }
 }

@@ -70,7 +70,7 @@ module PlanHelper
     Puppet[:code] = code
     environment = Puppet::Node::Environment.create(:production, modulepath)
     name = 'member.example.com'
-    facts = Puppet::Node::Facts.new(name, 'networking' => { 'ip' => '192.0.2.1' })
+    facts = Puppet::Node::Facts.new(name, { 'networking' => { 'ip' => '192.0.2.1' } }.merge(more_facts))
     node = Puppet::Node.new(name, environment: environment, facts: facts)
     node.merge(facts.values)
     node.trusted_data = { 'certname' => name, 'authenticated' => 'remote', 'extensions' => {} }
@@ -83,6 +83,10 @@ module PlanHelper
 
   def modulepath
     []
+  end
+
+  def more_facts
+    {}
   end
 
   # The run may end early by a signal or a failed check: +report+ is what Puppet would send then.

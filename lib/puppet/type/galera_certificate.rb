@@ -14,6 +14,11 @@ Puppet::Type.newtype(:galera_certificate) do
       galera_certificate { 'member': }
   DOC
 
+  # What no purge may remove (PuppetX::Plan::Needs).
+  def self.plan_needs(parameters)
+    { folders: [*parameters['directory']] }
+  end
+
   newparam(:name, namevar: true) do
     desc 'Any unique name.'
   end

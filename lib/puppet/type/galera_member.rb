@@ -46,6 +46,12 @@ Puppet::Type.newtype(:galera_member) do
     PuppetX::Galera::Membership.traces?(*parameters.values_at('datadir').compact)
   end
 
+  # What no purge may remove (PuppetX::Plan::Needs). +parameters+: those of the plan, or of such a resource.
+  def self.plan_needs(parameters)
+    require_relative '../../puppet_x/galera/member_needs'
+    PuppetX::Galera::MemberNeeds.of(parameters)
+  end
+
   # What the plan is told: a Hash of JSON values, about the last evaluation.
   def plan_data
     provider.plan_data

@@ -25,6 +25,11 @@ Puppet::Type.newtype(:galera_sst_secret) do
       }
   DOC
 
+  # What no purge may remove (PuppetX::Plan::Needs).
+  def self.plan_needs(parameters)
+    { files: [*parameters['path']] }
+  end
+
   # What the plan is told: a Hash of JSON values. A fresh look at each call.
   def plan_data
     provider.plan_data

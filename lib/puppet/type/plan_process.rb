@@ -117,6 +117,26 @@ Puppet::Type.newtype(:plan_process) do
     end
   end
 
+  newparam(:formerly) do
+    desc <<~DOC
+      Names that the process may have had, each with its admission, as returned by `galera::former_admissions`. If the
+      node has a process of the same plan under one of them, this resource continues it, and it keeps that name.
+    DOC
+
+    validate do |value|
+      next if value.is_a?(Hash)
+
+      raise Puppet::Error, "`formerly` is what the function galera::former_admissions returns, not a #{value.class}"
+    end
+  end
+
+  newparam(:named_by, array_matching: :all) do
+    desc <<~DOC
+      Names of `parameters` by which the orchestrator's plan knows the process, such as ['host']. Once the plan has
+      acted on what it `takes_over`, they keep their values until the process leaves.
+    DOC
+  end
+
   newparam(:orchestrator) do
     desc "The URL of the orchestrator. Default: port 8146 of the node's Puppet Server, or of the first in
       `server_list`."
@@ -184,6 +204,12 @@ Puppet::Type.newtype(:plan_process) do
     title.match?(/\A[A-Z]\w*(::[A-Z]\w*)*\[.+\]\z/m) ? title : ref
   end
 
+  # The process that it runs, which keeps its name when the resource is renamed.
+  def identity
+    require_relative '../../puppet_x/plan/identity'
+    @identity ||= PuppetX::Plan::Identity.new(self)
+  end
+
   # Puppet asks each resource for more of them, before a run.
   def generate
     require_relative '../../puppet_x/plan/place'
@@ -209,7 +235,9 @@ Puppet::Type.newtype(:plan_process) do
 
   # Absent, and nothing is left of it.
   def gone?
-    self[:ensure] == :absent && !File.exist?(PuppetX::Plan::Run.state_file(reference))
+    return false unless self[:ensure] == :absent
+
+    !File.exist?(PuppetX::Plan::Run.state_file(identity.reference)) || identity.continued_by_another?
   end
 
   # By `--tags` and `--skip_tags`, as the transaction will see it.

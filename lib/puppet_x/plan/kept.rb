@@ -2,6 +2,8 @@
 
 require 'json'
 require_relative 'batch'
+require_relative 'needs'
+require_relative 'purges'
 
 module PuppetX
   module Plan
@@ -26,18 +28,35 @@ module PuppetX
       attr_reader :descriptions
 
       def initialize(desired, takeover)
+        @desired = desired
         kept = desired.reject { |description| act?(description) || taken_over?(description, takeover) }
         @descriptions = kept.map { |one| unconditional?(one) ? only_refreshed(one) : one }
       end
 
-      # Before the traversal of the catalog begins.
-      def protect(catalog)
+      # Before the traversal of the catalog begins. +own+: the files of the process itself, as a part of Needs.
+      # A recursive folder leaves alone what it finds a resource for among the vertices of the catalog.
+      def protect(host, own)
         kept = descriptions.filter_map { |description| resource(description) }
-        kept.each { |resource| spare(catalog, resource) }
-        kept.grep(Puppet::Type.type(:file)).each { |file| catalog.add_vertex(file) }
+        files, others = kept.partition { |resource| resource.type == :file }
+        files.each { |file| host.catalog.add_vertex(file) }
+        purges = Purges.new(host.catalog)
+        return unless purges.any?
+
+        names = others.group_by(&:type).transform_values { |resources| resources.map(&:name) }
+        purges.spare(Needs.new([own, { files: files.map { |file| file[:path] }, resources: names }, *of_types(host)]))
       end
 
       private
+
+      # What providers create: those of the requested resources, and those with which the plan may act.
+      def of_types(host)
+        uses = @desired.map { |description| description.values_at('type', 'parameters') } +
+               Array(host[:acts_by]).map { |type| [type, host[:parameters]] }
+        uses.filter_map do |type, parameters|
+          klass = Puppet::Type.type(type.to_s.downcase.to_sym)
+          klass.plan_needs(parameters || {}) if klass.respond_to?(:plan_needs)
+        end
+      end
 
       def act?(description)
         name = description['type'].to_s.downcase
@@ -65,15 +84,6 @@ module PuppetX
       rescue Puppet::Error, ArgumentError, TypeError, NoMethodError => e
         Puppet.debug { "#{description['type']}[#{description['title']}] cannot be made: #{e.message}" }
         nil
-      end
-
-      # Of resources that `resources` found and would remove. A recursive folder leaves alone what it finds a resource
-      # for among the vertices of the catalog.
-      def spare(catalog, kept)
-        doomed = catalog.resources.select do |resource|
-          resource.instance_of?(kept.class) && resource.purging? && resource.name == kept.name
-        end
-        doomed.each { |resource| resource.delete(:ensure) }
       end
     end
   end

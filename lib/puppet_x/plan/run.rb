@@ -48,6 +48,7 @@ module PuppetX
         leave_alone
         return self unless open?
 
+        host.identity.remove_duplicates unless noop?
         session.leaving if leaving? && !noop?
         session.start
         self
@@ -89,7 +90,7 @@ module PuppetX
       end
 
       def state_file
-        self.class.state_file(reference)
+        self.class.state_file(host.identity.reference)
       end
 
       def wants_event?(message)
@@ -121,6 +122,7 @@ module PuppetX
 
       # Ends the run of the process: state is on disk, the connection closed. Harmless when called again.
       def close
+        leave_card if open? && @may_move
         session&.close
         tell_news
       ensure
@@ -130,12 +132,17 @@ module PuppetX
       # The process was released: the catalog's word counts again.
       def forget
         @takeover.forget
+        remove_other_cards
         card.remove
       end
 
       # For the watcher of this node, if it has one. That this fails must not make the run fail.
       def leave_card
-        card.write unless leaving? || noop?
+        return if leaving? || noop?
+
+        @may_move = status['cluster'] != host[:cluster] # later in this run, if its cluster was renamed
+        card.write
+        remove_other_cards
       rescue StandardError => e
         host.warning("galera-watch is not told what to watch: #{e.message}")
       end
@@ -164,7 +171,9 @@ module PuppetX
 
       def keep(desired)
         @kept = Kept.new(desired, @takeover)
-        @kept.protect(host.catalog) unless leaving?
+        own = { files: [state_file, @takeover.marker], data: [File.dirname(state_file)],
+                folders: [WatchCard::DIRECTORY] }
+        @kept.protect(host, own) unless leaving?
       end
 
       def open_session
@@ -193,10 +202,12 @@ module PuppetX
       end
 
       def configuration
-        { 'process' => { 'certname' => Puppet[:certname], 'resource' => reference,
-                         'title' => reference[/\[(.*)\]\z/m, 1] || reference, 'plan' => host[:plan] },
-          'bundle' => host[:bundle], 'parameters' => host[:parameters] || {}, 'cluster' => host[:cluster],
-          'admission' => host[:admission],
+        identity = host.identity
+        name = identity.reference
+        { 'process' => { 'certname' => Puppet[:certname], 'resource' => name,
+                         'title' => name[/\[(.*)\]\z/m, 1] || name, 'plan' => host[:plan] },
+          'bundle' => host[:bundle], 'parameters' => identity.parameters, 'cluster' => host[:cluster],
+          'admission' => identity.admission,
           'facts' => facts, 'trusted' => trusted, 'server_facts' => host[:server_facts] || {},
           'state_file' => state_file, 'noop' => noop?, 'trace' => traced? }.merge(connection)
       end
@@ -206,9 +217,13 @@ module PuppetX
                           'proxy' => ServerConnection.proxy(orchestrator) }
       end
 
-      def card
-        WatchCard.new(host, name: File.basename(state_file), cluster: -> { status['cluster'] },
+      def card(name = File.basename(state_file))
+        WatchCard.new(host, name: name, cluster: -> { status['cluster'] },
                             connection: -> { connection })
+      end
+
+      def remove_other_cards
+        card.others.each { |name| card(name).remove }
       end
 
       def traced?

@@ -18,6 +18,8 @@ module PuppetX
       # Where systemd looks for units.
       UNITS = %w[/etc/systemd/system /run/systemd/system /usr/local/lib/systemd/system /usr/lib/systemd/system].freeze
 
+      attr_reader :marker
+
       # +identities+: pairs of type and namevar, as [['Service', 'mariadb']]. +acts_by+: types that a plan acts on them
       # with, as ['Galera_member']. +parameters+: those of the plan. +marker+: the file that remembers.
       def initialize(identities:, acts_by:, parameters:, marker:)

@@ -46,10 +46,18 @@ module PuppetX
         nil # there was none
       end
 
+      # The names of other cards for the same service, which processes under former titles have left.
+      def others
+        return [] unless service && Puppet.run_mode.agent?
+
+        names = Dir.glob('*%5B*%5D.json', base: DIRECTORY) - [File.basename(@path)]
+        names.select { |name| File.binread(File.join(DIRECTORY, name)).include?(%("service":#{service.to_json}).b) }
+      end
+
       private
 
       def content
-        { 'format' => 1, 'process' => { 'certname' => Puppet[:certname], 'resource' => @host.reference },
+        { 'format' => 1, 'process' => { 'certname' => Puppet[:certname], 'resource' => @host.identity.reference },
           'cluster' => @cluster.call, 'service' => service, 'agent' => agent }.merge(@connection.call)
       end
 
