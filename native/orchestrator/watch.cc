@@ -145,6 +145,15 @@ const Conversation* who(const Known& known, const boost::json::value& process) {
   return found == known.end() ? nullptr : found->second;
 }
 
+// Whether the plan names a process of the same node and the same define, which this one was under another title.
+bool is_replaced(const ConversationKey& key, const boost::json::value& answer) {
+  const std::string define = key.resource.substr(0, key.resource.find('[')) + "[";
+  return std::ranges::any_of(answer.at("members").as_array(), [&](const boost::json::value& one) {
+    const auto& named = one.at("member");
+    return named.at("certname").as_string() == key.certname && named.at("resource").as_string().starts_with(define);
+  });
+}
+
 boost::json::value waits(const engine::Engine& engine) {
   boost::json::array list;
   for (const auto& item : engine.waiting()) {
@@ -375,7 +384,10 @@ boost::json::value Service::overview(std::string_view title, Instant now, std::c
   }
   // A plan that does not name a member has not made it one yet.
   const boost::json::object unnamed = told.by_plan ? boost::json::object{{"health", "unknown"}} : boost::json::object{};
-  for (const auto& [_, conversation] : known) members.push_back(member(conversation, unnamed, now, report_age));
+  for (const auto& [_, conversation] : known) {
+    if (is_replaced(conversation->row().key, answer)) continue;
+    members.push_back(member(conversation, unnamed, now, report_age));
+  }
   const std::string health = state_->health_of(*process, told, ages);
   if (health == "failed") troubles.push_back(own_problem(health, "the plan has failed", kFixThePlan));
   if (health == "unknown" && troubles.empty()) {

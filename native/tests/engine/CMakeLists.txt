@@ -12,4 +12,5 @@ plan_test(engine PARTS 4
           leaving_test.cc
           mixed_releases_test.cc
           overview_test.cc
+          renames_test.cc
   DEPENDS engine orchestrator_sqlite simulator)

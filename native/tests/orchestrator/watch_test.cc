@@ -133,6 +133,25 @@ TEST_F(WatchTest, AMemberThatThePlanDoesNotNameIsNotHealthy) {
   EXPECT_EQ(overview(1).at("members").at(0).at("health"), "unknown");
 }
 
+TEST_F(WatchTest, AProcessIsNotShownBesideTheOneThatHasReplacedIt) {
+  open(R"PLAN(
+    function overview(Hash $heard) {
+      $named = $heard.keys.filter |$who| { "${who}" =~ /renamed/ }
+      { size => 1, decisions => [], health => 'healthy', problems => [],
+        members => $named.map |$who| { { member => $who, state => undef, run => undef, health => 'healthy' } } }
+    }
+  )PLAN");
+  const values::ProcessIdentity renamed{"db1", "Desk::Member[renamed]"};
+  Member second("db1", 'b');
+  second.join();
+  auto request = second.request();
+  request.messages.at(0).message.from = renamed;
+  ASSERT_TRUE(service_->exchange("db1", renamed, request, at(1)).ok());
+  const auto members = overview(1).at("members").as_array();
+  ASSERT_EQ(members.size(), 1U);
+  EXPECT_EQ(members.at(0).at("resource"), "Desk::Member[renamed]");
+}
+
 TEST_F(WatchTest, TellsThePlanWhatStaysAsItIs) {
   static_cast<void>(sees(R"({"server": "well", "seqno": 1})", 1));
   static_cast<void>(sees(R"({"server": "well", "seqno": 2})", 5));
