@@ -633,7 +633,8 @@ components:
               type: string
               enum: [malformed, unsupported_protocol, too_large, header_too_large, timeout, forbidden, wrong_certname,
                      not_admitted, admission_refused, released, not_found, method_not_allowed, unknown_cluster,
-                     unknown_input, stale_incarnation, sequence_gap, conflict, not_retryable, not_taken, refused, overloaded,
+                     unknown_input, stale_incarnation, sequence_gap, moved, conflict, not_retryable, not_taken, refused,
+                     overloaded,
                      store_full, stopping, unsupported_media_type, internal]
             message: {type: string}
             help: {type: string}

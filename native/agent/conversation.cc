@@ -43,7 +43,7 @@ milliseconds jittered(milliseconds delay, const Random& random) {
 
 // The orchestrator's word that this incarnation cannot go on.
 bool ends_incarnation(std::string_view code) {
-  constexpr std::array<std::string_view, 3> kCodes{"stale_incarnation", "sequence_gap", "conflict"};
+  constexpr std::array<std::string_view, 4> kCodes{"stale_incarnation", "sequence_gap", "conflict", "moved"};
   return std::find(kCodes.begin(), kCodes.end(), code) != kCodes.end();
 }
 

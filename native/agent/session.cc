@@ -20,6 +20,18 @@ constexpr unsigned kGenerationBits = 16;
 // Two copies of one machine would replace each other for ever.
 constexpr std::uint64_t kMostBeginnings = 4;
 
+std::string stays_in(const std::string& cluster, const SessionSetup& setup) {
+  return setup.process.identity.resource + " is in " + cluster + " and stays there; the manifest says " +
+         setup.cluster + ". If the cluster was renamed, it follows as soon as the orchestrator no longer has " +
+         cluster + ". To move it to another cluster, let it leave first with ensure => absent";
+}
+
+// A member has no admission to a cluster that its manifest no longer names, so it is not told which clusters exist.
+bool is_unknown_there(const Connection& connection) {
+  return connection.state == Connection::State::failed &&
+         (connection.error.code == "unknown_cluster" || connection.error.code == "not_admitted");
+}
+
 }  // namespace
 
 Session::Session(SessionSetup setup) : setup_(std::move(setup)) {
@@ -77,16 +89,17 @@ Status Session::resume(std::string_view state, Instant now) {
   if (!engine_->orchestrator()) {
     conversation_->address(setup_.cluster);
   } else {
-    warn(setup_.process.identity.resource + " is in " + conversation_->cluster() + " and stays there; the manifest says " +
-         setup_.cluster + ": let it leave first with ensure => absent");
+    warn(stays_in(conversation_->cluster(), setup_));
   }
   return Done{};
 }
 
 // The engine and its state are dropped: what the process must know it looks up again, what it must tell it tells again.
 void Session::begin_anew(const Error& why, Instant now) {
-  warn(setup_.process.identity.resource + " starts over: " + why.message);
-  set_aside_.push_back({"replaced", why});
+  if (why.code != "moved") {
+    warn(setup_.process.identity.resource + " starts over: " + why.message);
+    set_aside_.push_back({"replaced", why});
+  }
   restart_process(now);
   for (const auto& input : fed_) step(input, now);
 }
@@ -229,6 +242,14 @@ void Session::answered(std::uint64_t exchange, const Answer& answer, Instant now
   if (news.changed) ++version_;
   if (trace_) trace_news(exchange, answer.status, news);
   for (auto& message : news.messages) step(engine::Received{std::move(message)}, now);
+  // The conversation goes on as it is. That shows the other cluster that this member has a past which it does not know.
+  if (conversation_->cluster() != setup_.cluster && is_unknown_there(conversation_->connection())) {
+    std::erase(warnings_, stays_in(conversation_->cluster(), setup_));
+    warn(setup_.process.identity.resource + " moves to " + setup_.cluster +
+         ": the orchestrator no longer knows it in " + conversation_->cluster());
+    conversation_->address(setup_.cluster);
+    ++version_;
+  }
   if (!news.broken) return;
   if (generation_ < kMostBeginnings) {
     begin_anew(*news.broken, now);

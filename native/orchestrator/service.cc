@@ -264,6 +264,28 @@ Result<Staged> Service::receive(std::string_view peer, const values::ProcessIden
   // Whoever knows a later epoch, or more of this conversation than the store does, has seen what it lost. Who has not
   // heard yet of a loss that is known proves no other.
   const bool gap = !standing && standing.error().code == "sequence_gap" && request.epoch >= memory_lost_at(process->declaration);
+  // The member had this conversation with another cluster here, such as this one under its former title. The store is
+  // intact then, and only this cluster has missed what its members did.
+  const auto talked_to = [&](const auto& other) {
+    const ConversationKey there{other.first, member.certname, member.resource};
+    const auto awake = state.conversations.find(there);
+    if (awake != state.conversations.end()) return awake->second.row().incarnation == request.incarnation;
+    const auto dormant = state.dormant.find(there);
+    return dormant != state.dormant.end() && dormant->second.row.incarnation == request.incarnation;
+  };
+  const bool moved = !standing && request.acknowledged > 0 && request.epoch <= epoch &&
+                     here.row().incarnation != request.incarnation && std::ranges::any_of(state.processes, talked_to);
+  if (moved && gap) {
+    state.new_epoch = epoch + 1;
+    process->declaration.facts = facts_of_loss(epoch + 1);
+    process->declared_anew = true;
+    state.mark_changed(*process);
+    state.tell_setup(*process, now);
+  }
+  if (moved) {
+    return refuse(Error{"moved", member.certname + " comes to " + request.cluster + " from another cluster",
+                        "The member starts the conversation over, with a new incarnation."});
+  }
   if (gap || request.epoch > epoch) {
     state.lose_memory(std::max(epoch, request.epoch), now);
     state.log(LogLevel::warning, name_of(member) + ": knows " +

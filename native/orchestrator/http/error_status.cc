@@ -9,7 +9,7 @@ namespace plan::orchestrator::http {
 
 namespace {
 
-constexpr std::array<std::pair<std::string_view, Failure>, 27> kCodes = {{
+constexpr std::array<std::pair<std::string_view, Failure>, 28> kCodes = {{
     {"malformed", Failure::malformed},
     {"unsupported_version", Failure::unsupported_version},
     {"target_too_long", Failure::target_too_long},
@@ -32,6 +32,7 @@ constexpr std::array<std::pair<std::string_view, Failure>, 27> kCodes = {{
     {"refused", Failure::refused},
     {"stale_incarnation", Failure::stale_incarnation},
     {"sequence_gap", Failure::sequence_gap},
+    {"moved", Failure::sequence_gap},
     {"conflict", Failure::conflict},
     {"not_retryable", Failure::not_retryable},
     {"overloaded", Failure::overloaded},

@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "orchestrator/memory_loss.h"
 #include "orchestrator/service.h"
 #include "orchestrator/store/memory.h"
 #include "tests/agent/demo.h"
@@ -325,6 +326,87 @@ TEST_F(SessionTest, AMemberStaysInItsCluster) {
   EXPECT_EQ(session->conversation().cluster(), "cluster_1");
   EXPECT_THAT(session->report(now_).warnings, testing::ElementsAre(HasSubstr("cluster_2")));
   EXPECT_EQ(session->report(now_).cluster, "cluster_1");
+}
+
+// A cluster whose title changes is another process at the orchestrator, and the old one is not served any more.
+class RenamedCluster : public SessionTest {
+ protected:
+  // The orchestrator also serves the cluster "other".
+  void rename_to(const std::string& title) {
+    std::vector<orchestrator::Declaration> declarations;
+    for (const std::string& one : {title, std::string("other")}) {
+      declarations.push_back({"Demo::Cluster[" + one + "]", one, "demo::cluster", boost::json::object(),
+                              write_bundle(test::demo_bundle("demo::cluster")), "test"});
+    }
+    EXPECT_TRUE(service_->configure(declarations, now_).empty());
+    cluster_ = title;
+  }
+  Report whole_run() {
+    auto session = run();
+    for (int attempt = 0; attempt < 4; ++attempt) {
+      talk(*session);
+      EXPECT_TRUE(service_->commit().ok());
+      now_ += seconds(20);
+    }
+    EXPECT_FALSE(session->take_set_aside());
+    const Report report = session->report(now_);
+    session->end_run(now_);
+    persist(*session);
+    return report;
+  }
+  std::uint64_t memory_lost_at(const std::string& title) {
+    const auto contents = store_.load().value();
+    const auto found = std::ranges::find(contents.declarations, title, &orchestrator::StoredDeclaration::title);
+    return orchestrator::memory_lost_at(*found);
+  }
+};
+
+TEST_F(RenamedCluster, ItsMemberFollowsThereAndBackAndOnlyThisClusterDistrustsWhatItKnows) {
+  join();
+  for (const char* title : {"shop", "cluster_1"}) {
+    rename_to(title);
+    const Report report = whole_run();
+    EXPECT_EQ(report.cluster, title);
+    EXPECT_TRUE(report.accepted);
+    EXPECT_EQ(report.connection.state, Connection::State::ok);
+    EXPECT_THAT(report.warnings, testing::ElementsAre(HasSubstr("moves to " + std::string(title))));
+    EXPECT_GT(memory_lost_at(title), 0U);
+    EXPECT_EQ(memory_lost_at("other"), 0U);
+  }
+}
+
+// The answer of an orchestrator that checks admissions: the catalog has one only for the new title.
+TEST_F(RenamedCluster, ItsMemberShowsItsAdmissionToTheNewTitleWhenTheOldOneRefusesIt) {
+  join();
+  rename_to("shop");
+  SessionSetup admitted = setup();
+  admitted.admission = "admission-to-shop";
+  auto session = open(std::move(admitted));
+  session->start(now_);
+  persist(*session);
+  const protocol::ErrorReply refusal{"not_admitted", "no admission to cluster_1", "", {}};
+  session->answered(session->next_exchange(now_).value().id, {403, protocol::write(refusal)}, now_);
+  persist(*session);
+  EXPECT_THAT(session->next_exchange(now_ + seconds(1)).value().body, HasSubstr("admission-to-shop"));
+}
+
+TEST_F(RenamedCluster, ItsMemberStaysWhileTheOldTitleIsServed) {
+  join();
+  rename_to("cluster_1");
+  cluster_ = "other";
+  EXPECT_EQ(whole_run().cluster, "cluster_1");
+}
+
+TEST_F(RenamedCluster, ItsMemberLosesNothingIfTheNewTitleIsAMistake) {
+  join();
+  rename_to("shop");
+  cluster_ = "shpo";
+  EXPECT_EQ(whole_run().connection.error.code, "unknown_cluster");
+  rename_to("cluster_1");
+  const Report report = whole_run();
+  EXPECT_EQ(report.cluster, "cluster_1");
+  EXPECT_EQ(report.connection.state, Connection::State::ok);
+  EXPECT_EQ(memory_lost_at("cluster_1"), 0U);
 }
 
 // The orchestrator is down from the start of the run; how long until the process is settled?
