@@ -189,6 +189,46 @@ TEST_F(Transfer, OneThatTheServerRefusesIsMadeAnew) {
   EXPECT_THAT(made, testing::SizeIs(2));
 }
 
+// The account was dropped by hand, and a member needs a transfer before the regular runs of the others.
+TEST_F(Transfer, DonorsAreAskedToCheckTheAccountWhenAMemberJoinsAndToTakeItsReplacement) {
+  const auto asked = [this] {
+    const auto reason = [this](const char* name) {
+      return cluster.engine().ask("why_check_sst_account", {values::Value::string(name)}).value();
+    };
+    std::vector<std::string> names;
+    for (const char* name : {"db1", "db2"}) {
+      if (!reason(name).is_undef()) names.emplace_back(name);
+    }
+    return names;
+  };
+  form();
+  for (const char* name : {"db1", "db2", "db3"}) run(name);
+  EXPECT_THAT(asked(), IsEmpty());
+
+  accounts["db1"].accepted = "false";
+  databases["db3"] = {.synced = false, .more = "", .dies = true};
+  run("db3");
+  EXPECT_THAT(members.at("db3")->engine().waiting().at(0).text(), HasSubstr("account galera_sst_0_1"));
+  EXPECT_THAT(asked(), ElementsAre("db1"));
+  run("db1");
+  EXPECT_EQ(accounts["db1"].in_file, "galera_sst_0_2");
+  EXPECT_THAT(asked(), ElementsAre("db2"));
+  run("db2");
+  apply("db3");
+  EXPECT_THAT(asked(), IsEmpty());
+}
+
+// As after a rename of the cluster. An account with another name is somebody else's.
+TEST_F(Transfer, AnAccountThatOnlyMembersRememberIsRemovedWhenAllHaveTheNewOne) {
+  existing = {"galera_sst_7_3", "backup"};
+  accounts["db1"].in_file = "galera_sst_7_3";
+  accounts["db2"].in_file = "backup";
+  form();
+  for (const char* name : {"db1", "db2", "db3", "db1"}) run(name);
+  EXPECT_THAT(removed, ElementsAre("galera_sst_7_3"));
+  EXPECT_THAT(existing, ElementsAre("backup", accounts["db1"].in_file));
+}
+
 TEST_F(Transfer, ACertificateThatWasRenewedIsSealedFor) {
   form();
   begin_run("db3", "new certificate of db3");
