@@ -27,6 +27,7 @@ node default {
     }
   } else {
     $kind = lookup('lab::member_kind') # galera::host, or galera::leader or galera::follower for one that wishes a role
+    $resource = lookup('lab::member_title', { 'default_value' => 'cluster_member' })
     $snapshot = lookup('lab::snapshot')
     # The server with Galera, and a file of an administrator's that is read after the packages' own
     [$server, $extra] = $facts['os']['family'] ? {
@@ -34,7 +35,7 @@ node default {
       default  => ['mariadb-server', '/etc/mysql/mariadb.conf.d/90-extra.cnf'],
     }
 
-    Resource[$kind] { 'cluster_member':
+    Resource[$kind] { $resource:
       cluster => lookup('lab::cluster'),
       host    => $trusted['certname'],
       *       => lookup('lab::member_parameters'),
@@ -59,11 +60,11 @@ node default {
       name   => 'mariadb',
     }
     -> event { 'install_complete':
-      to   => Resource[$kind, 'cluster_member'],
+      to   => Resource[$kind, $resource],
       fire => immediately,
     }
     -> event { 'service_refreshed':
-      to   => Resource[$kind, 'cluster_member'],
+      to   => Resource[$kind, $resource],
       fire => on_notify,
     }
 

@@ -5,6 +5,11 @@ require_relative '../mysql_by_client'
 Puppet::Type.type(:mysql_user).provide(:client, parent: Puppet::Provider::MysqlByClient) do
   commands client: 'mariadb'
 
+  def self.instances
+    names = column("SELECT CONCAT(User, '@', Host) FROM mysql.user WHERE Host != ''")
+    names.map { |name| new(name: name, ensure: :present) }
+  end
+
   def self.prefetch(resources)
     prefetch_by("SELECT CONCAT(User, '@', Host) FROM mysql.user", resources)
   end
