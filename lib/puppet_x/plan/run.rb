@@ -54,6 +54,7 @@ module PuppetX
         leave_alone
         return self unless open?
 
+        host.identity.remove_duplicates unless noop?
         session.leaving if leaving? && !noop?
         session.start
         self
@@ -95,7 +96,7 @@ module PuppetX
       end
 
       def state_file
-        self.class.state_file(reference)
+        self.class.state_file(host.identity.reference)
       end
 
       def wants_event?(message)
@@ -193,7 +194,9 @@ module PuppetX
 
       def keep(desired)
         @kept = Kept.new(desired, @takeover)
-        @kept.protect(host.catalog) unless leaving?
+        own = { files: [state_file, @takeover.marker], data: [File.dirname(state_file)],
+                folders: [WatchCard::DIRECTORY] }
+        @kept.protect(host, own) unless leaving?
       end
 
       def open_session
@@ -223,10 +226,12 @@ module PuppetX
       end
 
       def configuration
-        { 'process' => { 'certname' => Puppet[:certname], 'resource' => reference,
-                         'title' => reference[/\[(.*)\]\z/m, 1] || reference, 'plan' => host[:plan] },
+        identity = host.identity
+        name = identity.reference
+        { 'process' => { 'certname' => Puppet[:certname], 'resource' => name,
+                         'title' => name[/\[(.*)\]\z/m, 1] || name, 'plan' => host[:plan] },
           'bundle' => host[:bundle], 'parameters' => parameters, 'cluster' => host[:cluster],
-          'admission' => host[:admission],
+          'admission' => identity.admission,
           'facts' => facts, 'trusted' => trusted, 'server_facts' => host[:server_facts] || {},
           'state_file' => state_file, 'noop' => noop?, 'trace' => traced? }.merge(connection)
       end
@@ -237,8 +242,10 @@ module PuppetX
       end
 
       def parameters
-        given = host[:parameters] || {}
-        host.watcher_run? ? NodeAddresses.follow(given, host[:watcher_run]['addresses']) : given
+        @parameters ||= begin
+          given = host.identity.parameters
+          host.watcher_run? ? NodeAddresses.follow(given, host[:watcher_run]['addresses']) : given
+        end
       end
 
       def traced?

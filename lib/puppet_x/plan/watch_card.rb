@@ -26,7 +26,7 @@ module PuppetX
         @cluster = cluster
         @connection = connection
         @path = File.join(DIRECTORY, name)
-        @directory = "#{@path.delete_suffix('.json')}.d"
+        @directory = directory_of(@path)
       end
 
       def wanted?
@@ -40,6 +40,7 @@ module PuppetX
 
       def write
         update(@path, content)
+        others.each { |path| delete(path) }
       end
 
       # The watcher passes this on to the orchestrator. +failed+: the reference of a resource, or nil.
@@ -51,11 +52,27 @@ module PuppetX
       end
 
       def remove
-        Galera::Durable.unlink(@path)
-        FileUtils.rm_rf(@directory)
+        [@path, *others].each { |path| delete(path) }
       end
 
       private
+
+      # The cards for the same service that processes under former titles have left.
+      def others
+        return [] unless wanted?
+
+        paths = Dir.glob('*%5B*%5D.json', base: DIRECTORY).map { |name| File.join(DIRECTORY, name) } - [@path]
+        paths.select { |path| File.binread(path).include?(%("service":#{service.to_json}).b) }
+      end
+
+      def delete(path)
+        Galera::Durable.unlink(path)
+        FileUtils.rm_rf(directory_of(path))
+      end
+
+      def directory_of(path)
+        "#{path.delete_suffix('.json')}.d"
+      end
 
       def update(file, data)
         text = JSON.generate(data)
@@ -67,7 +84,7 @@ module PuppetX
       end
 
       def content
-        { 'format' => 1, 'process' => { 'certname' => Puppet[:certname], 'resource' => @host.reference },
+        { 'format' => 1, 'process' => { 'certname' => Puppet[:certname], 'resource' => @host.identity.reference },
           'cluster' => @cluster.call, 'service' => service, 'agent' => agent }.merge(@connection.call)
       end
 

@@ -12,6 +12,7 @@ module PuppetX
 
       # When the catalog's own resources are done. Only a regular run that may change things approves a catalog.
       def before_plan
+        @cluster = @run.status['cluster'] unless @run.noop?
         return if @host.watcher_run? || (@run.noop? && Puppet[:noop])
 
         with_card do |card|
@@ -30,7 +31,10 @@ module PuppetX
       def after_plan(failed)
         return if @run.leaving? || (@run.noop? && Puppet.settings.set_by_cli?(:noop))
 
-        with_card { |card| card.note_run(noop: @run.noop?, failed: (failed || @missed_because)&.ref) }
+        with_card do |card|
+          card.write if @cluster && @cluster != @run.status.fetch('cluster', @cluster) # it was renamed
+          card.note_run(noop: @run.noop?, failed: (failed || @missed_because)&.ref)
+        end
       end
 
       private
