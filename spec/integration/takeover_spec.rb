@@ -84,7 +84,7 @@ RSpec.describe 'a resource of the catalog that a plan takes over' do
     FakeSession.prepare(script: [batch(1, running)], wants: ['partial_run'])
     run = apply_so({ before: "exec { '/bin/false': } -> " }, stopped)
     expect(File).to exist(path('up'))
-    expect(run.session.told(:event).map { |call| call[1..2] }).to include(['partial_run', include('cause' => 'failure')])
+    expect(run.session.told(:event)).to include(include('partial_run', include('cause' => 'failure')))
   end
 
   it 'is not started for the first time while something before the host fails' do

@@ -84,7 +84,7 @@ RSpec.describe PuppetX::Plan::WatchCard do
       run = apply(manifest)
       File.write(run.session.config['state_file'], '{}')
       apply(manifest.sub('wait', 'ensure => absent, wait'))
-      expect(Dir.children(directory)).to eq(['records'])
+      expect(Dir.children(directory)).to be_empty
     end
 
     it 'is not written by a run that only looks, nor without a service or an agent' do

@@ -65,7 +65,7 @@ RSpec.describe 'an agent run that galera-watch starts' do
     expect(run.wait).to eq(2), run.output
     expect(File.read(node.path('out'))).to eq('approved')
     expect(site_files).to eq(before)
-    report = File.read(path('watch/records/lastrunreport'))
+    report = File.read(Dir.glob(path('watch/*.d/lastrunreport')).first)
     expect(report).to include("Demo::Host[m]/File[#{node.path('out')}]")
     expect(report + run.output).not_to include('approved')
     expect(watcher_run.wait).to eq(0)

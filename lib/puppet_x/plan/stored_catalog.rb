@@ -19,17 +19,16 @@ module PuppetX
 
       attr_reader :path
 
-      # +host+: the `plan_process`. +directory+: of this process alone. +records+: the directory for RECORDS.
-      def initialize(host, directory:, records:)
+      # +host+: the `plan_process`. +directory+: of this process alone.
+      def initialize(host, directory)
         @host = host
         @directory = directory
-        @records = records
         @path = File.join(directory, 'catalog', "#{node_name}.json")
       end
 
       def agent_options
         [*OPTIONS, "--environment=#{@host.catalog.environment}", "--client_datadir=#{@directory}",
-         *RECORDS.map { |name| "--#{name}=#{File.join(@records, name)}" }]
+         *RECORDS.map { |name| "--#{name}=#{File.join(@directory, name)}" }]
       end
 
       def exist?
@@ -38,7 +37,7 @@ module PuppetX
 
       # +resolved+: attributes of the process as this run has worked them out.
       def write(resolved, events)
-        FileUtils.mkdir_p([File.dirname(path), @records], mode: 0o700)
+        FileUtils.mkdir_p(File.dirname(path), mode: 0o700)
         text = catalog(resolved, events).render(Puppet[:rich_data] ? 'rich_data_json' : 'json')
         Galera::Durable.write(path, text, mode: 0o600)
       end

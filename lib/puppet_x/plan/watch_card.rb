@@ -35,7 +35,7 @@ module PuppetX
 
       # What the watcher's runs apply. It starts none while that is missing.
       def catalog
-        StoredCatalog.new(@host, directory: @directory, records: File.join(DIRECTORY, 'records'))
+        StoredCatalog.new(@host, @directory)
       end
 
       def write

@@ -16,13 +16,10 @@ module PuppetX
         return if @host.watcher_run? || (@run.noop? && Puppet[:noop])
 
         with_card do |card|
-          passive = @run.leaving? || @run.noop?
-          if passive || missed_events.any?
-            card.catalog.remove
-          elsif approved?(card.catalog)
-            card.catalog.write(@run.resolved_attributes, events.select { |event| reached?(event) })
-          end
-          card.write unless passive
+          next card.catalog.remove if @run.leaving? || @run.noop?
+
+          update(card.catalog)
+          card.write
         end
       end
 
@@ -44,6 +41,14 @@ module PuppetX
         yield card if card.wanted?
       rescue StandardError => e
         @host.warning("galera-watch is not told what to watch: #{e.message}")
+      end
+
+      def update(catalog)
+        if missed_events.any?
+          catalog.remove
+        elsif approved?(catalog)
+          catalog.write(@run.resolved_attributes, events.select { |event| reached?(event) })
+        end
       end
 
       # Parameters may rely on what has failed. They are only better than no catalog at all.

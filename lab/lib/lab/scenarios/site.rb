@@ -76,7 +76,7 @@ ensure
   server.environment.remove('feature')
 end
 
-Lab::Scenario.define 'site-failing-profile', 'regular runs recover beside a failing base profile; status names obstacles' do
+Lab::Scenario.define 'site-failing-profile', 'runs recover beside a failing base profile; status names obstacles' do
   with_ledger do |ledger|
     declare_base_profile('failing' => true)
     stop_one_after_another(ledger)
