@@ -1,6 +1,7 @@
 #include "watch/teller.h"
 
 #include <algorithm>
+#include <array>
 #include <condition_variable>
 #include <map>
 #include <mutex>
@@ -9,6 +10,7 @@
 
 #include "protocol/exchange.h"
 #include "transport/client.h"
+#include "transport/file_stamp.h"
 #include "watch/log.h"
 
 namespace plan::watch {
@@ -23,6 +25,13 @@ constexpr milliseconds kFirstPause{1000};    // after a failure; it doubles
 constexpr milliseconds kLongestPause{60'000};
 constexpr std::size_t kMaxCalls = 2;         // under way: the newer one ends the older
 constexpr milliseconds kSeenAge{10'000};     // what is older is no longer told
+constexpr milliseconds kTlsCheck{2000};      // how often the certificate files are checked for changes
+
+using TlsStamps = std::array<std::optional<transport::FileStamp>, 4>;
+TlsStamps stamps_of(const transport::TlsSettings& tls) {
+  using transport::stamp_of;
+  return {stamp_of(tls.certificate), stamp_of(tls.private_key), stamp_of(tls.ca), stamp_of(tls.crl)};
+}
 
 struct Call {
   std::uint64_t change = 0;                  // of what is seen
@@ -60,11 +69,14 @@ struct Teller::State {
   Clock::time_point next_word{};             // without a change
   std::mt19937 random{std::random_device{}()};
   Topic trouble = {};
+  TlsStamps tls_stamps = stamps_of(card.tls);
   std::thread thread = {};
 
   void run();
   void step(std::unique_lock<std::mutex>& lock);
   [[nodiscard]] Clock::time_point next_call() const;
+  Status replace_client();
+  void follow_certificates();
   Status begin_call(Clock::time_point now);
   void finish(const transport::Completion& done);
   void take(const Call& call, const transport::Response& response);
@@ -115,11 +127,12 @@ void Teller::State::run() {
 
 // Under the lock, but while it waits.
 void Teller::State::step(std::unique_lock<std::mutex>& lock) {
+  follow_certificates();
   const auto now = Clock::now();
   if (next_call() <= now) {
     if (const auto begun = begin_call(now); !begun) fail(begun.error(), std::nullopt);
   }
-  const auto time = std::clamp(std::chrono::ceil<milliseconds>(next_call() - now), milliseconds(0), kLongestPause);
+  const auto time = std::clamp(std::chrono::ceil<milliseconds>(next_call() - now), milliseconds(0), kTlsCheck);
   if (!client) {
     changed.wait_for(lock, time);
     return;
@@ -138,11 +151,32 @@ Clock::time_point Teller::State::next_call() const {
   return calls.empty() ? std::max(not_before, next_word) : kNever;
 }
 
+// After an error, the previous client and its calls stay.
+Status Teller::State::replace_client() {
+  auto made = transport::Client::create({.base_url = card.orchestrator, .tls = card.tls, .proxy = card.proxy});
+  if (!made) return made.error();
+  calls.clear();
+  client = std::move(*made);
+  return Done{};
+}
+
+// New files are used at once, even during a pause: they may be what the failed calls lacked.
+void Teller::State::follow_certificates() {
+  const TlsStamps stamps = stamps_of(card.tls);
+  if (stamps == tls_stamps) return;
+  tls_stamps = stamps;
+  if (const auto done = replace_client(); !done) {
+    say(Level::warning, "the certificate files have changed and cannot be used yet: " + text_of(done.error()));
+    return;
+  }
+  say(Level::info, "the certificate files have changed: reconnecting to the orchestrator");
+  failures = 0;
+  not_before = next_word = {};
+}
+
 Status Teller::State::begin_call(Clock::time_point now) {
   if (!client) {
-    auto made = transport::Client::create({.base_url = card.orchestrator, .tls = card.tls, .proxy = card.proxy});
-    if (!made) return made.error();
-    client = std::move(*made);
+    if (auto done = replace_client(); !done) return done;
   }
   if (calls.size() >= kMaxCalls) {
     client->cancel(calls.begin()->first);

@@ -52,7 +52,7 @@ Card FakeOrchestrator::card() const {
 test::HttpAnswer FakeOrchestrator::answer(const test::HttpRequest& request) {
   const auto body = boost::json::parse(request.body).as_object();
   std::unique_lock lock(mutex_);
-  calls_.push_back({request.path, body, Clock::now()});
+  calls_.push_back({request.path, body, Clock::now(), request.peer});
   changed_.notify_all();
   if (!answers_.empty()) {
     const auto scripted = answers_.front();

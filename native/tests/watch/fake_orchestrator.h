@@ -21,6 +21,7 @@ class FakeOrchestrator {
     std::string path;
     boost::json::object body;
     Clock::time_point at;
+    std::string peer;
   };
 
   FakeOrchestrator() = default;
@@ -32,6 +33,7 @@ class FakeOrchestrator {
   void ask_for_run(const std::string& reason);  // "": for none any more
   void answer_next(test::HttpAnswer answer);    // in place of its own; a call that it holds stays held
   void hold_nothing();
+  test::KeyPair issue(const std::string& certname) { return authority_.issue(certname); }
   [[nodiscard]] Card card() const;              // of a process that it knows
 
  private:

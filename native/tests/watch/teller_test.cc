@@ -1,6 +1,7 @@
 #include "watch/teller.h"
 
 #include <condition_variable>
+#include <filesystem>
 #include <mutex>
 
 #include <boost/json/parse.hpp>
@@ -135,6 +136,34 @@ TEST_F(TellerTest, TriesAgainAfterWhateverWasAnswered) {
   for (int i = 0; i < 3; ++i) orchestrator_.next_call();
   await_answers(1);
   EXPECT_TRUE(told->told());
+}
+
+TEST_F(TellerTest, UsesARenewedCertificateOnceItsKeyIsThere) {
+  const auto told = teller();
+  const auto peer_of_next_call = [&] {
+    told->tell(seen_);
+    return orchestrator_.next_call().peer;
+  };
+  peer_of_next_call();
+  peer_of_next_call();
+  const auto files = orchestrator_.card().tls;
+  const auto renewed = orchestrator_.issue("renewed");
+  std::filesystem::rename(renewed.certificate, files.certificate);
+  EXPECT_EQ(peer_of_next_call(), "db1.example.com");
+  std::filesystem::rename(renewed.private_key, files.private_key);
+  EXPECT_EQ(peer_of_next_call(), "renewed");
+}
+
+TEST_F(TellerTest, EndsAPauseWhenItsCertificateChanges) {
+  orchestrator_.answer_next({503, "", "Retry-After: 600\r\n"});
+  const auto told = teller();
+  told->tell(seen_);
+  orchestrator_.next_call();
+  const auto files = orchestrator_.card().tls;
+  const auto renewed = orchestrator_.issue("renewed");
+  std::filesystem::rename(renewed.certificate, files.certificate);
+  std::filesystem::rename(renewed.private_key, files.private_key);
+  EXPECT_EQ(orchestrator_.next_call().peer, "renewed");
 }
 
 TEST_F(TellerTest, EndsWhileACallIsHeld) {
