@@ -198,7 +198,15 @@ Result<std::uint64_t> Service::State::read_admission(const values::ProcessIdenti
                                                      const protocol::ExchangeRequest& request) const {
   if (options.admissions == nullptr || request.admission.empty()) return std::uint64_t{0};
   const auto admission = options.admissions->verify(request.admission);
-  if (!admission) return admission.error();
+  if (!admission) {
+    // A stored catalog outlives its compiler's certificate and CA. Its member would be served without any admission.
+    const Process* process = served(request.cluster);
+    if (process == nullptr) return admission.error();
+    const auto known = conversations.find({process->declaration.resource, member.certname, member.resource});
+    if (known == conversations.end() || known->second.refusal(request, 0)) return admission.error();
+    log(LogLevel::warning, name_of(member) + ": keeps its earlier admission: " + admission.error().message);
+    return std::uint64_t{0};
+  }
   const auto differs = [&](std::string_view what, const std::string& wanted, const std::string& found) -> std::optional<Error> {
     if (wanted == found) return std::nullopt;
     return Error{"admission_refused", "the admission is for the " + std::string(what) + " '" + found + "', not for '" + wanted + "'",

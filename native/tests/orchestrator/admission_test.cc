@@ -89,6 +89,20 @@ TEST_F(AdmissionTest, ItIsRememberedOverARestart) {
   EXPECT_EQ(exchange(""), "");
 }
 
+// The Puppet Server has a new certificate or CA, and the member runs with a stored catalog.
+TEST_F(AdmissionTest, OneThatNoLongerVerifiesCountsAsNone) {
+  member_.join();
+  EXPECT_EQ(exchange(of(5)), "");
+  restart();
+  member_.ask("more");
+  EXPECT_EQ(exchange("of the old CA"), "");
+  member_.leave();
+  EXPECT_EQ(exchange(of(6)), "");
+  member_.begin_anew('b');
+  member_.join();
+  EXPECT_EQ(exchange("of the old CA"), "admission_refused");
+}
+
 TEST_F(AdmissionTest, WhoLeftHearsTheEndAndSaysNoMore) {
   member_.join();
   EXPECT_EQ(exchange(of(5)), "");
