@@ -28,7 +28,10 @@ const char* help_for(long verification) {
     case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
     case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT:
     case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY:
-      return "the file of Puppet's setting localcacert must have the CA that signed the orchestrator's certificate, and all above it";
+      return "the orchestrator's certificate is from a CA that this host does not trust. If the Puppet CA was replaced, the host "
+             "that still has the old one needs a new certificate: run 'puppet agent -t' on the orchestrator's host and on this one, "
+             "and follow what they report. If you use several CAs, the file of Puppet's setting localcacert must have the "
+             "orchestrator's, and all above it";
     case X509_V_ERR_EE_KEY_TOO_SMALL:
     case X509_V_ERR_CA_KEY_TOO_SMALL:
     case X509_V_ERR_CA_MD_TOO_WEAK:

@@ -41,7 +41,7 @@ RSpec.describe 'puppet galera' do
     confdir = File.join(@daemon.directory, "puppet-#{certname}")
     { "certs/#{certname}.pem" => identity.first, "private_keys/#{certname}.pem" => identity.last }
       .each { |name, pem| @daemon.file("puppet-#{certname}/ssl/#{name}", pem.to_pem) }
-    @daemon.file("puppet-#{certname}/ssl/certs/ca.pem", File.read(@daemon.ca))
+    @daemon.file("puppet-#{certname}/ssl/certs/ca.pem", @trusted || File.read(@daemon.ca))
     settings = ['--confdir', confdir, '--vardir', "#{confdir}/var", '--ssldir', "#{confdir}/ssl",
                 '--certname', certname, '--certificate_revocation', 'false',
                 '--orchestrator', "https://localhost:#{@daemon.port}"]
@@ -140,5 +140,11 @@ RSpec.describe 'puppet galera' do
     code, _, err = status(@daemon.own, 'none')
     expect(code).to eq(1)
     expect(err).to include("there is no cluster 'none' here")
+  end
+
+  it 'says what to do if the orchestrator has a certificate of another CA' do
+    @trusted = Certificates.authority.first.to_pem
+    _, out, err = status(Certificates.certificate('db2', 9, Certificates.authority))
+    expect(out + err).to include("from a CA that this host does not trust. If the Puppet CA was replaced, run 'puppet")
   end
 end

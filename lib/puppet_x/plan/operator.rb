@@ -29,7 +29,12 @@ module PuppetX
       end
 
       NOT_TAKEN = %w[not_taken refused unknown_input malformed].freeze
-      private_constant :NOT_TAKEN
+      UNKNOWN_CA = [
+        OpenSSL::X509::V_ERR_CERT_SIGNATURE_FAILURE, OpenSSL::X509::V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT,
+        OpenSSL::X509::V_ERR_SELF_SIGNED_CERT_IN_CHAIN, OpenSSL::X509::V_ERR_UNABLE_TO_GET_ISSUER_CERT,
+        OpenSSL::X509::V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY
+      ].freeze
+      private_constant :NOT_TAKEN, :UNKNOWN_CA
 
       # At +url+, or else beside the Puppet Server.
       def self.at(url)
@@ -102,7 +107,14 @@ module PuppetX
 
         raise problem(response)
       rescue Puppet::HTTP::HTTPError, Puppet::SSL::SSLError, JSON::ParserError => e
-        raise Failed, e.message + way
+        raise Failed, e.message + way + other_ca(e)
+      end
+
+      def other_ca(error)
+        return '' unless error.is_a?(Puppet::SSL::CertVerifyError) && UNKNOWN_CA.include?(error.code)
+
+        "; the orchestrator's certificate is from a CA that this host does not trust. If the Puppet CA was replaced, " \
+          "run 'puppet agent -t' on the orchestrator's host and on this one, and follow what they report"
       end
 
       def way

@@ -130,7 +130,8 @@ TEST_F(ChainTest, TheRootIsNeeded) {
 TEST_F(TrustTest, ACaOfTheSameNameIsAnotherOne) {
   test::Authority replacement("Root CA");
   tls_.ca = replacement.certificate();
-  EXPECT_THAT(refusal_of(server_), AllOf(HasSubstr("certificate signature failure"), HasSubstr("localcacert")));
+  EXPECT_THAT(refusal_of(server_), AllOf(HasSubstr("certificate signature failure"), HasSubstr("localcacert"),
+                                         HasSubstr("run 'puppet agent -t' on the orchestrator's host")));
 }
 
 TEST_F(ChainTest, EachCaNeedsAListButWithLeaf) {
