@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require 'openssl'
+require 'puppet/ssl/openssl_loader' # a Puppet Server loads this file, and has no OpenSSL in FIPS mode
 
 module PuppetX
   module Galera

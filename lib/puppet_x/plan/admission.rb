@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 require 'json'
-require 'openssl'
 
 module PuppetX
   module Plan
@@ -10,46 +9,39 @@ module PuppetX
     module Admission
       TYPE = 'plan-admission'
 
-      # By the bits of an EC key's curve: the algorithm (RFC 7518), its digest, the bytes of each number of a signature.
-      CURVES = { 256 => ['ES256', 'SHA256', 32], 384 => ['ES384', 'SHA384', 48], 521 => ['ES512', 'SHA512', 66] }.freeze
+      # By the kind of key: the algorithm (RFC 7518), its digest, the bytes of each number of an EC signature.
+      METHODS = { rsa: ['RS256', 'SHA256', nil], 256 => ['ES256', 'SHA256', 32], 384 => ['ES384', 'SHA384', 48],
+                  521 => ['ES512', 'SHA512', 66] }.freeze
 
       module_function
 
       # For a process of a node: its +certname+, +cluster+ and +resource+. +key+ and +certificate+ are the compiler's.
       def sign(process, key:, certificate:, time: Time.now)
-        algorithm, = method_of(key)
-        header = { 'typ' => TYPE, 'alg' => algorithm, 'x5c' => [[certificate.to_der].pack('m0')] }
+        require_relative 'openssl_signer'
+        sign_by(OpensslSigner.new(key, certificate), process, time: time)
+      end
+
+      # +signer+: an OpensslSigner or a JavaSigner.
+      def sign_by(signer, process, time: Time.now)
+        algorithm, digest, bytes = METHODS.fetch(signer.kind) do
+          raise ArgumentError, 'the key is neither RSA nor of one of the curves P-256, P-384 and P-521'
+        end
+        header = { 'typ' => TYPE, 'alg' => algorithm, 'x5c' => [[signer.certificate_der].pack('m0')] }
         claims = process.merge('compiled_us' => (time.to_r * 1_000_000).to_i)
         signed = [header, claims].map { |part| encode(JSON.generate(part)) }.join('.')
-        "#{signed}.#{encode(signature(key, signed))}"
+        signature = signer.sign(digest, signed)
+        "#{signed}.#{encode(bytes ? side_by_side(signer.numbers(signature), bytes) : signature)}"
       end
 
-      # The Ruby of a Puppet Server takes a key of a curve in PKCS #8 form for an RSA key without its private part.
-      def method_of(key)
-        if key.is_a?(OpenSSL::PKey::RSA)
-          return ['RS256', 'SHA256', nil] if key.private?
-
-          raise ArgumentError, 'its private key cannot be read; one of an elliptic curve must begin with ' \
-                               "'BEGIN EC PRIVATE KEY', as `openssl ec -in FILE` writes it"
-        end
-
-        (key.is_a?(OpenSSL::PKey::EC) && CURVES[key.group.degree]) ||
-          raise(ArgumentError, 'the key is neither RSA nor of one of the curves P-256, P-384 and P-521')
-      end
-
-      # An EC signature is the two numbers side by side, not the DER that OpenSSL makes of them.
-      def signature(key, text)
-        _, digest, bytes = method_of(key)
-        signature = key.sign(OpenSSL::Digest.new(digest), text)
-        return signature unless bytes
-
-        OpenSSL::ASN1.decode(signature).value.map { |number| number.value.to_s(2).rjust(bytes, "\0") }.join
+      # An EC signature is its two numbers, not their DER.
+      def side_by_side(numbers, bytes)
+        [numbers.map { |number| number.to_s(16).rjust(2 * bytes, '0') }.join].pack('H*')
       end
 
       def encode(bytes)
         [bytes].pack('m0').tr('+/', '-_').delete('=')
       end
-      private_class_method :method_of, :signature, :encode
+      private_class_method :side_by_side, :encode
     end
   end
 end

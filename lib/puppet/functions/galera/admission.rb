@@ -1,6 +1,5 @@
 # frozen_string_literal: true
 
-require 'openssl'
 require_relative '../../../puppet_x/plan/admission'
 
 # Signs the permission of a node to join a cluster, with the Puppet key of the server that compiles its catalog. The
@@ -25,17 +24,22 @@ Puppet::Functions.create_function(:'galera::admission', Puppet::Functions::Inter
     trusted = scope.lookupvar('trusted') || {}
     return without('the node is not authenticated', resource) unless trusted['authenticated']
 
-    key, certificate = credentials
     process = { 'certname' => trusted['certname'], 'cluster' => cluster, 'resource' => resource }
-    PuppetX::Plan::Admission.sign(process, key: key, certificate: certificate)
-  rescue SystemCallError, OpenSSL::OpenSSLError, ArgumentError => e
+    PuppetX::Plan::Admission.sign_by(signer, process)
+  rescue SystemCallError, ArgumentError => e
     without("#{Puppet[:certname]} has no key and certificate to sign it with (#{e.message})", resource)
   end
 
-  # The compiler's own.
-  def credentials
-    [OpenSSL::PKey.read(File.read(Puppet[:hostprivkey]), ''),
-     OpenSSL::X509::Certificate.new(File.read(Puppet[:hostcert]))]
+  # With the compiler's own key and certificate.
+  def signer
+    files = [File.read(Puppet[:hostprivkey]), File.read(Puppet[:hostcert])]
+    if Puppet::Util::Platform.jruby_fips?
+      require_relative '../../../puppet_x/plan/java_signer'
+      PuppetX::Plan::JavaSigner.read(*files)
+    else
+      require_relative '../../../puppet_x/plan/openssl_signer'
+      PuppetX::Plan::OpensslSigner.read(*files)
+    end
   end
 
   def without(why, resource)
