@@ -29,6 +29,14 @@ Puppet::Type.newtype(:galera_certificate) do
     defaultto 'mysql'
   end
 
+  newparam(:group) do
+    desc 'A group that may read the key, too; `member.pem` then has mode 0640.'
+  end
+
+  newparam(:restart) do
+    desc 'A service that cannot reload certificates, such as that of garbd. If it runs, it is restarted for new ones.'
+  end
+
   newproperty(:current) do
     desc "Whether the copies are identical to Puppet's files; `true` is the only value."
     newvalues(:true)

@@ -13,9 +13,11 @@ module PuppetX
     #   ca.pem      what the certificates of the others are verified with
     #   unread      exists while a running server may still use the previous ones
     class MemberCertificate
-      def initialize(directory, user)
+      # +group+ may read the key, too.
+      def initialize(directory, user, group: nil)
         @directory = directory
         @user = user
+        @group = group
       end
 
       # As Puppet's are now, for nobody else, and in use?
@@ -23,12 +25,13 @@ module PuppetX
         !File.exist?(unread) && wanted.all? { |name, (content, mode)| file(name, mode).right?(content) }
       end
 
-      # The block tells a running server to read the files. If it fails, the next run writes them again.
+      # The block makes a running server read the files, unless only their owner or mode has changed. If it fails, the
+      # next run writes them again.
       def write
         FileUtils.mkdir_p(@directory, mode: 0o755)
-        Durable.write(unread, '')
+        Durable.write(unread, '') unless same_content?
         wanted.each { |name, (content, mode)| file(name, mode).write(content) }
-        yield
+        yield if File.exist?(unread)
         Durable.unlink(unread)
       end
 
@@ -38,15 +41,22 @@ module PuppetX
         File.join(@directory, 'unread')
       end
 
+      def same_content?
+        wanted.all? do |name, (content, _)|
+          path = File.join(@directory, name)
+          File.file?(path) && File.read(path) == content
+        end
+      end
+
       def wanted
         @wanted ||= {
           'ca.pem' => [File.read(NodeCertificate.authority_path), 0o644],
-          'member.pem' => [NodeCertificate.key + File.read(NodeCertificate.path), 0o600]
+          'member.pem' => [NodeCertificate.key + File.read(NodeCertificate.path), @group ? 0o640 : 0o600]
         }
       end
 
       def file(name, mode)
-        OwnedFile.new(File.join(@directory, name), @user, mode)
+        OwnedFile.new(File.join(@directory, name), @user, mode, group: @group)
       end
     end
   end

@@ -7,10 +7,15 @@ module PuppetX
   module Galera
     # A file of an account of the node's, mariadbd's for instance, which holds what others may not read or change.
     class OwnedFile
-      def initialize(path, user, mode)
+      Owner = Struct.new(:uid, :gid)
+      private_constant :Owner
+
+      # +group+: instead of the account's own.
+      def initialize(path, user, mode, group: nil)
         @path = path
         @user = user
         @mode = mode
+        @group = group
       end
 
       # Is it there, of this account and mode alone? +content+: and with this, where that is asked.
@@ -29,6 +34,10 @@ module PuppetX
       private
 
       def owner
+        Owner.new(account.uid, @group ? Etc.getgrnam(@group).gid : account.gid)
+      end
+
+      def account
         Etc.getpwnam(@user)
       rescue ArgumentError
         raise Puppet::Error, "there is no account #{@user} on this node: install MariaDB first"

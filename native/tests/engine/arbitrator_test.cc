@@ -52,7 +52,7 @@ TEST_F(Arbitrator, HasARoleAndAServiceAndNoData) {
   EXPECT_TRUE(emitted("garb", "Service"));
   const std::string content = json_of(*last["garb"].at("File").as_resource().parameters.as_hash().find("content"));
   EXPECT_THAT(content, HasSubstr(R"(GALERA_NODES=\"10.0.0.1:4567 10.0.0.2:4567\")"));
-  EXPECT_THAT(content, HasSubstr("socket.ssl_key=/run/credentials/garb.service/member.pem"));
+  EXPECT_THAT(content, HasSubstr("socket.ssl_key=/var/lib/galera-arbitrator/member.pem"));
   EXPECT_EQ(last["garb"].at("Galera_certificate").as_resource().parameters.as_hash().find("user")->as_string(), "root");
   EXPECT_FALSE(emitted("garb", "Galera_member"));
   for (const char* name : {"db1", "db2"}) {
@@ -61,6 +61,17 @@ TEST_F(Arbitrator, HasARoleAndAServiceAndNoData) {
     EXPECT_THAT(members.at(name)->engine().waiting(), IsEmpty()) << name;
   }
   EXPECT_THAT(cluster.letters(), IsEmpty());
+}
+
+// In every run, so that an arbitrator that an earlier release has set up gets the group with its new settings.
+TEST_F(Arbitrator, ReadsItsKeyByAGroupAndIsRestartedForANewOne) {
+  last.clear();
+  run("garb");
+  ASSERT_TRUE(emitted("garb", "Group"));
+  const auto& certificate = last["garb"].at("Galera_certificate").as_resource().parameters.as_hash();
+  EXPECT_EQ(certificate.find("group")->as_string(), last["garb"].at("Group").as_resource().title);
+  EXPECT_EQ(certificate.find("restart")->as_string(), "garb");
+  EXPECT_THAT(json_of(last["garb"].at("Service")), HasSubstr("garb.service.d/50-galera.conf"));
 }
 
 TEST_F(Arbitrator, IsNotWaitedForAfterAnOutage) {

@@ -195,8 +195,8 @@ RSpec.describe 'The types of state transfers' do
   describe 'galera_certificate' do
     let(:copies) { File.join(directory, 'tls') }
 
-    def copy
-      Puppet::Type.type(:galera_certificate).new(name: 'member', directory: copies, user: Etc.getpwuid.name)
+    def copy(**more)
+      Puppet::Type.type(:galera_certificate).new(name: 'member', directory: copies, user: Etc.getpwuid.name, **more)
     end
 
     def member_pem
@@ -221,6 +221,34 @@ RSpec.describe 'The types of state transfers' do
       expect(apply(copy).changed).to be true
       expect(member_pem).to include(certificate('db2'))
       expect(@statements).to include("SET GLOBAL wsrep_provider_options = 'socket.ssl_reload=1'")
+    end
+
+    describe 'for an arbitrator' do
+      let(:calls) { File.join(directory, 'calls') }
+      let(:group) { Etc.getgrgid(Process.uid.zero? ? 1 : Process.gid) }
+
+      def systemctl(status)
+        File.write(File.join(directory, 'bin/systemctl'), "#!/bin/sh\necho \"$@\" >> #{calls}\nexit #{status}\n",
+                   perm: 0o755)
+      end
+
+      before { apply(copy) }
+
+      it 'lets a group read the key, without a restart' do
+        systemctl(0)
+        expect(Array.new(2) { apply(copy(group: group.name, restart: 'garb')).changed }).to eq([true, false])
+        expect(File.stat(File.join(copies, 'member.pem'))).to have_attributes(gid: group.gid, mode: 0o100640)
+        expect(File).not_to exist(calls)
+      end
+
+      it 'restarts garbd for a renewed certificate, until that has worked' do
+        become('db2')
+        systemctl(1)
+        expect(apply(copy(restart: 'garb')).failed).to be true
+        systemctl(0)
+        expect(Array.new(2) { apply(copy(restart: 'garb')).changed }).to eq([true, false])
+        expect(File.read(calls)).to eq("try-restart garb\n" * 2)
+      end
     end
 
     it 'is written again as long as a server that runs may go on with the old one' do

@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../../../puppet_x/galera/command'
 require_relative '../../../puppet_x/galera/member_certificate'
 require_relative '../../../puppet_x/galera/server'
 
@@ -11,7 +12,7 @@ Puppet::Type.type(:galera_certificate).provide(:mariadb) do
   end
 
   def current=(_value)
-    files.write { reload }
+    files.write { resource[:restart] ? restart(resource[:restart]) : reload }
   end
 
   private
@@ -26,7 +27,13 @@ Puppet::Type.type(:galera_certificate).provide(:mariadb) do
     raise Puppet::Error, "the database server goes on with its old certificate: #{status.reason}"
   end
 
+  # garbd's unit allows two minutes for a stop.
+  def restart(service)
+    result = PuppetX::Galera::Command.run('systemctl', 'try-restart', service, timeout: 150)
+    raise Puppet::Error, "#{service} was not restarted for the new certificate: #{result.complaint}" unless result.ok?
+  end
+
   def files
-    @files ||= PuppetX::Galera::MemberCertificate.new(resource[:directory], resource[:user])
+    @files ||= PuppetX::Galera::MemberCertificate.new(resource[:directory], resource[:user], group: resource[:group])
   end
 end
