@@ -106,6 +106,19 @@ groups:
           description: >-
             Run 'puppet agent -t' on it. If Puppet is disabled there, run 'puppet agent --enable' first.
 
+      # The renewal is due four weeks before the end, or a quarter of the lifetime if that is shorter.
+      - alert: GaleraCertificateExpiring
+        expr: >-
+          plan_orchestrator_certificate_expiry_timestamp_seconds
+          and plan_orchestrator_certificate_renewal_timestamp_seconds < time()
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.name }} ({{ $labels.kind }}) expires on {{ $value | humanizeTimestamp }}'
+          description: >-
+            Members cannot connect or rejoin after that. 'puppet agent -t' on that member, or else on the orchestrator's
+            host, says what to renew.
+
       # Databases go on without it, but nothing is known of them, and no cluster starts again after an outage.
       - alert: PlanOrchestratorAbsent
         expr: >-

@@ -39,7 +39,7 @@ add_custom_command(
 plan_layer(orchestrator_http
   SOURCES http/calls.cc http/connection.cc http/control_client.cc http/error_status.cc http/listener.cc http/metrics.cc http/page.cc http/passed_sockets.cc
           http/request_reader.cc http/response_text.cc http/routes.cc http/server.cc http/status.cc http/stream.cc http/target.cc http/tls.cc
-          http/cross_site.cc http/turns.cc ${CMAKE_CURRENT_BINARY_DIR}/page_files.cc
+          http/cross_site.cc http/expiry.cc http/turns.cc ${CMAKE_CURRENT_BINARY_DIR}/page_files.cc
   DEPENDS orchestrator_access certificates
   SYSTEM OpenSSL::SSL OpenSSL::Crypto plan_boost)
 

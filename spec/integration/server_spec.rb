@@ -37,6 +37,7 @@ RSpec.describe 'the module on a Puppet Server' do
   def puppet(*arguments)
     script = <<~RUBY
       require 'puppet/util/command_line'
+      #{@prelude}
       at_exit { File.write(#{loaded.inspect}, $LOADED_FEATURES.join("\\n")) }
       Puppet::Util::CommandLine.new('puppet', ARGV).execute
     RUBY

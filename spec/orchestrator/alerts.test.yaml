@@ -162,3 +162,24 @@ tests:
       - expr: count(ALERTS{alertname="PlanOrchestratorAbsent", alertstate="firing"})
         eval_time: 10m
         exp_samples: [{value: 1, labels: '{}'}]
+
+  - name: a certificate whose renewal is overdue; not one that is renewed in time, or not due yet
+    interval: 1m
+    input_series:
+      - {series: 'plan_orchestrator_certificate_expiry_timestamp_seconds{kind="ca", name="CN=Puppet CA"}', values: '2419800x120'}
+      - {series: 'plan_orchestrator_certificate_renewal_timestamp_seconds{kind="ca", name="CN=Puppet CA"}', values: '600x120'}
+      - {series: 'plan_orchestrator_certificate_expiry_timestamp_seconds{kind="member", name="db1"}', values: '2419800x30 9999999x90'}
+      - {series: 'plan_orchestrator_certificate_renewal_timestamp_seconds{kind="member", name="db1"}', values: '600x30 7580799x90'}
+      - {series: 'plan_orchestrator_certificate_expiry_timestamp_seconds{kind="crl", name="CN=Puppet CA"}', values: '86400x120'}
+      - {series: 'plan_orchestrator_certificate_renewal_timestamp_seconds{kind="crl", name="CN=Puppet CA"}', values: '64800x120'}
+    alert_rule_test:
+      - {eval_time: 1h, alertname: GaleraCertificateExpiring, exp_alerts: []}
+      - eval_time: 90m
+        alertname: GaleraCertificateExpiring
+        exp_alerts:
+          - exp_labels: {severity: warning, kind: ca, name: CN=Puppet CA}
+            exp_annotations:
+              summary: CN=Puppet CA (ca) expires on 1970-01-29 00:10:00 +0000 UTC
+              description: >-
+                Members cannot connect or rejoin after that. 'puppet agent -t' on that member, or else on the orchestrator's
+                host, says what to renew.

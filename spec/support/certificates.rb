@@ -45,6 +45,18 @@ module Certificates
     [certificate, key]
   end
 
+  # A copy of a certificate or revocation list that is valid for +days+, of which +left+ remain.
+  def aged(original, authority, left:, days: 365)
+    copy = original.class.new(original.to_der)
+    times = [Time.now + ((left - days) * 86_400), Time.now + (left * 86_400)]
+    if copy.is_a?(OpenSSL::X509::CRL)
+      copy.last_update, copy.next_update = times
+    else
+      copy.not_before, copy.not_after = times
+    end
+    copy.sign(authority.last, OpenSSL::Digest.new('SHA256'))
+  end
+
   def extend_certificate(certificate, authority, signs)
     factory = OpenSSL::X509::ExtensionFactory.new(authority ? authority.first : certificate, certificate)
     constraints = "CA:#{signs ? 'TRUE' : 'FALSE'}"

@@ -194,12 +194,14 @@ Puppet::Type.newtype(:plan_process) do
   # The plan runs from before the first change. Where the host is left out it does not, and yet nobody else may act on
   # what the plan acts on.
   def pre_run_check
+    require_relative '../../puppet_x/plan/expiry'
     require_relative '../../puppet_x/plan/run'
     return if gone?
 
     run = PuppetX::Plan::Run.new(self)
     return run.hold if deselected? || !scheduled?
 
+    PuppetX::Plan::Expiry.warnings.each { |text| warning(text) } if self[:cluster]
     @run = run
     @place.run = run if @place
     run.start

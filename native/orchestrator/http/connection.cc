@@ -177,6 +177,7 @@ bool Connection::accept_peer() {
   }
   share_chain(stream_.ssl());
   good_until_ = http::good_until(stream_.ssl());
+  common_->peer_expiries[peer->certname] = peer_expiry(stream_.ssl(), peer->certname);
   const std::size_t count = ++common_->per_certname[peer->certname];
   peer_ = std::move(peer);
   const auto& limits = common_->limits;

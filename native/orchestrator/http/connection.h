@@ -35,6 +35,7 @@ struct Common {
   Turns turns;
   std::list<Connection*> connections = {};
   std::map<std::string, std::size_t, std::less<>> per_certname = {};
+  PeerExpiries peer_expiries = {};
   std::size_t bodies_bytes = 0;                     // of requests that are being read
   std::uint64_t refused_connections = 0;
   std::map<std::string, std::uint64_t> refusals = {};   // by code

@@ -176,6 +176,30 @@ class Health {
   const boost::json::array& clusters_;
 };
 
+// Those of the orchestrator, and of the peers that are members; each member once.
+std::vector<Expiry> expiries(const Gauges& gauges, const boost::json::value& overview) {
+  std::vector<Expiry> all = gauges.expiries;
+  if (gauges.peer_expiries == nullptr) return all;
+  std::set<std::string_view> members;
+  for (const auto& cluster : overview.at("clusters").as_array()) {
+    for (const auto& member : cluster.at("members").as_array()) members.insert(text(member.at("certname")));
+  }
+  for (const auto& [certname, expiry] : *gauges.peer_expiries) {
+    if (members.contains(certname)) all.push_back(expiry);
+  }
+  return all;
+}
+
+void add_expiries(Page& page, const std::vector<Expiry>& all) {
+  const auto sample = [&](const Expiry& one, std::chrono::sys_seconds time) {
+    page.sample(std::to_string(time.time_since_epoch().count()), {{"kind", label_of(one.kind)}, {"name", one.name}});
+  };
+  page.family("certificate_expiry_timestamp_seconds", "gauge", "When the certificate or revocation list expires.");
+  for (const auto& one : all) sample(one, one.end);
+  page.family("certificate_renewal_timestamp_seconds", "gauge", "By when it should have been renewed.");
+  for (const auto& one : all) sample(one, renewal_due(one));
+}
+
 }  // namespace
 
 void Histogram::observe(std::chrono::duration<double> time) {
@@ -199,6 +223,7 @@ std::string metrics_text(const Service& service, const Gauges& gauges, Instant n
   add_by_cluster(page, clusters);
   const boost::json::value overview = service.overview(now, report_age);
   Health(overview).add(page);
+  add_expiries(page, expiries(gauges, overview));
   return page.take();
 }
 

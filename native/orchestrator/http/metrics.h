@@ -6,7 +6,9 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <vector>
 
+#include "orchestrator/http/expiry.h"
 #include "orchestrator/service.h"
 
 namespace plan::orchestrator::http {
@@ -34,6 +36,9 @@ struct Gauges {
   Histogram commit_seconds = {};
   std::map<std::string, std::uint64_t> refusals = {};   // by code
   bool stopping = false;
+  std::vector<Expiry> expiries = {};             // of the files in use
+  const PeerExpiries* peer_expiries = nullptr;   // the server's own
+  std::vector<std::string> warnings = {};        // what an operator should fix; members are still served
 };
 
 inline constexpr std::string_view kMetricsType = "text/plain; version=0.0.4; charset=utf-8";

@@ -63,7 +63,7 @@ std::string name_of(const Call& call) { return call.segments.empty() ? "" : call
 
 Response services(const Call& call) {
   const std::string alert = call.service.full() ? store_full().message : "";
-  return services_status(state_of(call), alert, name_of(call), call.query, [&call](bool debug) {
+  return services_status(state_of(call), alert, call.gauges.warnings, name_of(call), call.query, [&call](bool debug) {
     boost::json::object status{{"clusters", call.service.titles().size()}, {"connections", call.gauges.connections}};
     if (debug) status["epoch"] = call.service.epoch();
     return status;

@@ -1,13 +1,11 @@
 #include "orchestrator/http/server.h"
 
 #include <signal.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <array>
 #include <deque>
 #include <optional>
-#include <tuple>
 
 #include <boost/asio/as_tuple.hpp>
 #include <boost/asio/co_spawn.hpp>
@@ -21,6 +19,7 @@
 #include "orchestrator/http/calls.h"
 #include "orchestrator/http/connection.h"
 #include "orchestrator/http/listener.h"
+#include "transport/file_stamp.h"
 
 namespace plan::orchestrator::http {
 
@@ -36,16 +35,10 @@ constexpr auto kAwait = asio::as_tuple(asio::use_awaitable);
 constexpr std::size_t kVerifiedAtOnce = 16;   // peers: some milliseconds
 constexpr int kAcceptedAtOnce = 256;
 constexpr std::size_t kHostRoom = 64;         // connections of the host's own listeners that members cannot take
+constexpr std::chrono::hours kExpiryReminder{24};
 
-// When a file was last replaced; nothing when it is not there.
-using FileStamp = std::tuple<ino_t, off_t, time_t, long>;
-std::optional<FileStamp> stamp_of(const std::string& path) {
-  struct stat status {};
-  if (path.empty() || ::stat(path.c_str(), &status) != 0) return std::nullopt;
-  return FileStamp{status.st_ino, status.st_size, status.st_mtim.tv_sec, status.st_mtim.tv_nsec};
-}
-
-using TlsStamps = std::array<std::optional<FileStamp>, 4>;
+using transport::stamp_of;
+using TlsStamps = std::array<std::optional<transport::FileStamp>, 4>;
 TlsStamps stamps_of(const TlsFiles& files) {
   return {stamp_of(files.certificate), stamp_of(files.private_key), stamp_of(files.ca), stamp_of(files.crl)};
 }
@@ -81,6 +74,9 @@ struct Server::State {
 
   TlsContext tls;
   TlsStamps tls_stamps;
+  std::vector<Expiry> expiries;
+  std::chrono::steady_clock::time_point next_reminder;
+  std::string tls_problem, status_problem;           // empty: none
   std::deque<std::weak_ptr<Connection>> to_verify;   // open connections that the new context has not seen yet
   std::optional<Error> failure;
 
@@ -89,7 +85,9 @@ struct Server::State {
   }
 
   [[nodiscard]] Gauges gauges() const;
+  [[nodiscard]] std::vector<std::string> warnings() const;
   Status open();
+  void open_status(const tcp::endpoint& endpoint);
   void start();
   void begin_stop();
   void fail(const Error& error);
@@ -106,6 +104,8 @@ struct Server::State {
 
   Status reload_tls(const TlsFiles& files);
   asio::awaitable<void> watch_tls();
+  [[nodiscard]] std::vector<std::string> expiry_warnings() const;
+  void log_expiries();
   void cut_revoked();
   void cut_expired();
   void verify_all_anew();
@@ -116,7 +116,25 @@ struct Server::State {
 
 Gauges Server::State::gauges() const {
   return {common->connections.size(), calls.waiting(), calls.watches(), common->refused_connections,
-          calls.commit_seconds(), common->refusals, common->stopping};
+          calls.commit_seconds(), common->refusals, common->stopping, expiries, &common->peer_expiries, warnings()};
+}
+
+std::vector<std::string> Server::State::warnings() const {
+  std::vector<std::string> all = expiry_warnings();
+  if (!tls_problem.empty()) all.push_back("the previous certificates are still in use: " + tls_problem);
+  if (!status_problem.empty()) all.push_back(status_problem);
+  return all;
+}
+
+// Members do not need this listener. It is not tried again: the port would be taken from its owner when that restarts.
+void Server::State::open_status(const tcp::endpoint& endpoint) {
+  const auto done = listen_on(status_acceptor, endpoint, "status_listen", passed);
+  if (done) return;
+  error_code ignored;
+  status_acceptor.close(ignored);
+  status_problem = done.error().message + ". Members are served, but page and metrics are not available there. " +
+                   "Set another status_listen, or free the port and restart plan-orchestrator";
+  log(LogLevel::error, status_problem);
 }
 
 Status Server::State::open() {
@@ -131,7 +149,7 @@ Status Server::State::open() {
       return Error{"listen.address", "status_listen: '" + options.status_listen + "' is not on loopback",
                    "Anybody could read it without a certificate. Write 127.0.0.1:8147 or [::1]:8147."};
     }
-    if (auto done = listen_on(status_acceptor, *status, "status_listen", passed); !done) return done;
+    open_status(*status);
   }
   if (!options.control.empty()) {
     const auto made = listen_on(control_acceptor, options.control, "control", passed);
@@ -292,11 +310,15 @@ Status Server::State::reload_tls(const TlsFiles& files) {
   if (tls != nullptr && files == options.tls && stamps == tls_stamps) return Done{};
   if (files == options.tls) tls_stamps = stamps;   // also when they are wrong: said once, not at every look
   auto made = make_context(files);
+  if (!made && files == options.tls) tls_problem = made.error().message;
   if (!made) return made.error();
+  tls_problem.clear();
   tls_stamps = stamps;
   const bool first = tls == nullptr;
   tls = std::move(made).value();
   options.tls = files;
+  expiries = own_expiries(tls.get());
+  next_reminder = {};
   if (options.on_authorities) options.on_authorities(SSL_CTX_get_cert_store(tls.get()));
   if (first) return Done{};
   log(LogLevel::info, "certificates or revocation list changed: every open connection's peer is verified again");
@@ -314,7 +336,24 @@ asio::awaitable<void> Server::State::watch_tls() {
       log(LogLevel::error, "certificates or revocation list changed, the old ones stay: " + done.error().message);
     }
     cut_expired();
+    log_expiries();
   }
+}
+
+std::vector<std::string> Server::State::expiry_warnings() const {
+  const auto now = std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now());
+  std::vector<std::string> all;
+  for (const auto& expiry : expiries) {
+    if (renewal_due(expiry) <= now) all.push_back(expiry_warning(expiry, now));
+  }
+  return all;
+}
+
+void Server::State::log_expiries() {
+  const auto now = std::chrono::steady_clock::now();
+  if (now < next_reminder) return;
+  next_reminder = now + kExpiryReminder;
+  for (const auto& warning : expiry_warnings()) log(LogLevel::warning, warning);
 }
 
 // At once, before all that takes its time.

@@ -66,7 +66,8 @@ std::optional<Response> wrong_query(const std::string& name, const Query& query)
 
 }  // namespace
 
-Response services_status(ServiceState state, const std::string& alert, const std::string& name, const Query& query,
+Response services_status(ServiceState state, const std::string& alert, const std::vector<std::string>& warnings,
+                         const std::string& name, const Query& query,
                          const std::function<boost::json::object(bool debug)>& details) {
   if (!name.empty() && name != kServiceName) {
     return problem(404, "service-not-found", "No status information found for service " + name);
@@ -76,6 +77,7 @@ Response services_status(ServiceState state, const std::string& alert, const std
   const std::string level = asked == query.end() ? "info" : asked->second;
   boost::json::array alerts;
   if (!alert.empty()) alerts.push_back(boost::json::object{{"severity", "error"}, {"message", alert}});
+  for (const auto& warning : warnings) alerts.push_back(boost::json::object{{"severity", "warning"}, {"message", warning}});
   boost::json::object service{{"service_version", kVersion},
                               {"service_status_version", kStatusVersion},
                               {"detail_level", level},

@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <string>
+#include <vector>
 
 #include <boost/json/value.hpp>
 
@@ -19,9 +20,9 @@ enum class ServiceState : std::uint8_t { running, error, stopping };
 using Query = std::map<std::string, std::string>;
 
 // `name` empty: all services. `details` is called for the levels info and debug, which ask for something under "status".
-// `alert`: what is wrong with a service that is in `error`.
-[[nodiscard]] Response services_status(ServiceState state, const std::string& alert, const std::string& name,
-                                       const Query& query,
+// `alert`: what is wrong with a service that is in `error`. `warnings` do not change the state.
+[[nodiscard]] Response services_status(ServiceState state, const std::string& alert,
+                                       const std::vector<std::string>& warnings, const std::string& name, const Query& query,
                                        const std::function<boost::json::object(bool debug)>& details);
 [[nodiscard]] Response simple_status(ServiceState state, const std::string& name);
 

@@ -8,8 +8,8 @@
 #include <openssl/x509_vfy.h>
 
 #include <algorithm>
-#include <array>
 #include <ctime>
+#include <map>
 #include <vector>
 
 #include "base/openssl.h"
@@ -34,12 +34,23 @@ SysSeconds time_of(const ASN1_TIME* time) {
   return SysSeconds(std::chrono::seconds(::timegm(&parts)));
 }
 
-std::string text_of(SysSeconds time) {
-  const std::time_t seconds = time.time_since_epoch().count();
-  std::tm parts{};
-  std::array<char, 32> text{};
-  if (::gmtime_r(&seconds, &parts) == nullptr) return "a day that no calendar has";
-  return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S UTC", &parts)};
+// Non-ASCII and control characters are escaped.
+std::string text_of(const X509_NAME* name) {
+  const transport::Bio text(BIO_new(BIO_s_mem()));
+  PLAN_ASSERT(text != nullptr);
+  X509_NAME_print_ex(text.get(), name, 0, XN_FLAG_RFC2253);
+  char* data = nullptr;
+  const long size = BIO_get_mem_data(text.get(), &data);
+  return size > 0 ? std::string(data, static_cast<std::size_t>(size)) : "";
+}
+
+// A time that cannot be read counts as 1970, so that differences do not overflow.
+Expiry expiry_of(Expiry::Kind kind, std::string name, const ASN1_TIME* begin, const ASN1_TIME* end) {
+  return {kind, std::move(name), std::max(time_of(begin), SysSeconds{}), std::max(time_of(end), SysSeconds{})};
+}
+
+Expiry expiry_of(Expiry::Kind kind, std::string name, const X509* certificate) {
+  return expiry_of(kind, std::move(name), X509_get0_notBefore(certificate), X509_get0_notAfter(certificate));
 }
 
 // Calls `look` with each revocation list of the store.
@@ -59,8 +70,8 @@ std::string wrong_time(const X509_CRL* crl) {
   const auto now = std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now());
   const auto begin = time_of(X509_CRL_get0_lastUpdate(crl));
   const ASN1_TIME* next = X509_CRL_get0_nextUpdate(crl);
-  if (transport::begins_too_late(crl)) return "is valid only from " + text_of(begin) + " on";
-  return next != nullptr && time_of(next) <= now ? "has expired on " + text_of(time_of(next)) : "";
+  if (transport::begins_too_late(crl)) return "is valid only from " + utc_text(begin) + " on";
+  return next != nullptr && time_of(next) <= now ? "has expired on " + utc_text(time_of(next)) : "";
 }
 
 bool is_authority(const X509_STORE* store, const X509_NAME* name) {
@@ -199,6 +210,46 @@ SysSeconds good_until(const SSL_CTX* context) {
     if (next != nullptr) until = std::min(until, time_of(next));
   });
   return until;
+}
+
+std::vector<Expiry> own_expiries(SSL_CTX* context) {
+  X509_STORE* store = SSL_CTX_get_cert_store(context);
+  X509* own = SSL_CTX_get0_certificate(context);
+  std::vector<Expiry> all{expiry_of(Expiry::Kind::orchestrator, text_of(X509_get_subject_name(own)), own)};
+
+  STACK_OF(X509)* intermediates = nullptr;
+  SSL_CTX_get0_chain_certs(context, &intermediates);
+  const std::unique_ptr<X509_STORE_CTX, transport::Free<X509_STORE_CTX_free>> verification(X509_STORE_CTX_new());
+  PLAN_ASSERT(verification != nullptr && X509_STORE_CTX_init(verification.get(), store, own, intermediates) == 1);
+  static_cast<void>(X509_verify_cert(verification.get()));   // builds the chain, even if a part of it has expired
+  ERR_clear_error();
+  const STACK_OF(X509)* chain = X509_STORE_CTX_get0_chain(verification.get());
+  for (int i = 1; i < sk_X509_num(chain); ++i) {
+    const X509* authority = sk_X509_value(chain, i);
+    all.push_back(expiry_of(Expiry::Kind::ca, text_of(X509_get_subject_name(authority)), authority));
+  }
+
+  std::vector<const X509_CRL*> lists;   // first collected: is_authority() may sort what each_crl() walks
+  each_crl(context, [&](const X509_CRL* crl) { lists.push_back(crl); });
+  std::map<std::string, Expiry> newest;
+  for (const X509_CRL* crl : lists) {
+    const ASN1_TIME* next = X509_CRL_get0_nextUpdate(crl);
+    if (next == nullptr || !is_authority(store, X509_CRL_get_issuer(crl))) continue;
+    const Expiry one = expiry_of(Expiry::Kind::crl, text_of(X509_CRL_get_issuer(crl)), X509_CRL_get0_lastUpdate(crl), next);
+    if (Expiry& known = newest[one.name]; known.end <= one.end) known = one;
+  }
+  for (const auto& [_, one] : newest) all.push_back(one);
+  return all;
+}
+
+Expiry peer_expiry(const SSL* connection, const std::string& certname) {
+  Expiry first = expiry_of(Expiry::Kind::member, certname, SSL_get0_peer_certificate(connection));
+  const STACK_OF(X509)* sent = SSL_get_peer_cert_chain(connection);
+  for (int i = 0; i < sk_X509_num(sent); ++i) {
+    const Expiry one = expiry_of(Expiry::Kind::member, certname, sk_X509_value(sent, i));
+    if (renewal_due(one) < renewal_due(first)) first = one;
+  }
+  return first;
 }
 
 bool is_revoked(const SSL_CTX* context, const SSL* connection) {

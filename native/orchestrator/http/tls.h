@@ -5,11 +5,13 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include <openssl/ssl.h>
 
 #include "base/result.h"
 #include "orchestrator/access/peer.h"
+#include "orchestrator/http/expiry.h"
 #include "transport/trust.h"
 
 namespace plan::orchestrator::http {
@@ -49,6 +51,10 @@ void share_chain(const SSL* connection);
 [[nodiscard]] std::chrono::sys_seconds good_until(const SSL* connection);
 // When the first revocation list expires; far away when there is none.
 [[nodiscard]] std::chrono::sys_seconds good_until(const SSL_CTX* context);
+// Of the context's own certificate, the CAs above it, and the newest revocation list of each trusted CA.
+[[nodiscard]] std::vector<Expiry> own_expiries(SSL_CTX* context);
+// Of the first to be renewed among the certificates that the peer sent: its own, and its copies of the CAs'.
+[[nodiscard]] Expiry peer_expiry(const SSL* connection, const std::string& certname);
 // Does a revocation list of the context name the peer's certificate? Quick, and less than the next one asks.
 [[nodiscard]] bool is_revoked(const SSL_CTX* context, const SSL* connection);
 // Verifies the peer of a connection, made from whatever context, by this one: empty when it is good, else why not.

@@ -1,0 +1,31 @@
+# frozen_string_literal: true
+
+require_relative '../../puppet_x/plan/alerts'
+
+Puppet::Type.newtype(:plan_orchestrator_alerts) do
+  @doc = <<~DOC
+    @summary Shows the alerts of this host's orchestrator as warnings of the run.
+
+    Declared by `galera::orchestrator`. Alerts are a port that is taken, certificates that expire soon or cannot be used,
+    and a full disk. The resource never changes and never fails. A `--noop` run does not ask, because the request could
+    start the daemon.
+
+    @example
+      plan_orchestrator_alerts { '/run/plan-orchestrator/control.sock': }
+  DOC
+
+  newparam(:name, namevar: true) do
+    desc "The path of the orchestrator's control socket."
+  end
+
+  newproperty(:shown) do
+    desc 'Whether the alerts were shown; `true` is the only value.'
+    newvalues(:true)
+    defaultto :true
+
+    def retrieve
+      PuppetX::Plan::Alerts.at(resource[:name]).each { |alert| resource.warning(alert) } unless resource.noop?
+      :true
+    end
+  end
+end
