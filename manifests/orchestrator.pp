@@ -2,8 +2,8 @@
 #
 # Installs `plan-orchestrator` and `planctl`, the configuration, an account and a systemd service. The daemon uses
 # this host's Puppet certificate, and accepts agents with a certificate of the Puppet CA. Its account has no access to
-# Puppet's files: systemd passes it copies of key and certificates when it starts (`LoadCredential=`), and makes the
-# directory of the revocation list visible, because the daemon follows changes of that list.
+# Puppet's files: the service `plan-orchestrator-certificates` keeps copies of key, certificates and revocation list
+# for it, so the daemon follows their changes within seconds. Each run warns of those that expire soon.
 #
 # systemd holds the sockets (`plan-orchestrator.socket`), so clients wait during a restart and are not refused.
 # `/run/plan-orchestrator/control.sock` is for root on this host (`planctl orchestrator`).
@@ -15,7 +15,8 @@
 #   The address and port for agents. Default: `0.0.0.0:8146`, or `[::]:8146` on hosts without IPv4. The latter accepts
 #   IPv6 and IPv4.
 # @param status_listen
-#   The address and port for status and metrics without TLS. Keep it on a loopback address.
+#   The address and port for status and metrics without TLS. Keep it on a loopback address. If the port is taken,
+#   members are still served, and each run warns.
 # @param certname
 #   The name of the daemon's certificate. Default: this host's.
 # @param ssldir
@@ -30,8 +31,7 @@
 #   The file of the CA's revocation lists, if it is not where this host's agent keeps it. With
 #   `certificate_revocation = false` the agent may have none; certificates are then not checked for revocation. On the
 #   CA's host Puppet Server keeps the file current. On other hosts the agent does: Puppet 7 downloads it once, unless
-#   `crl_refresh_interval` is set, Puppet 8 once a day. The file and its directory must be readable for everybody; the
-#   parent directories need not be.
+#   `crl_refresh_interval` is set, Puppet 8 once a day.
 # @param compilers
 #   The certnames of the Puppet Servers that compile the members' catalogs and so decide who may join a cluster.
 #   Default: this host.
@@ -106,11 +106,18 @@ class galera::orchestrator (
     default => $crl,
   }
 
-  # A directory and not the file: Puppet replaces the list by another file of that name.
-  $crl_dir  = $crl_file.then |$file| { regsubst($file, '/[^/]+\z', '') }
-  $seen_crl = '/run/plan-orchestrator/crl'
-  $crl_seen = $crl_file.then |$file| { regsubst($file, '\A.*/', "${seen_crl}/") }
-  $control  = '/run/plan-orchestrator/control.sock'
+  $tls_files = {
+    'certificate' => $certificate_file,
+    'private_key' => $private_key_file,
+    'ca'          => $ca_file,
+    'crl'         => $crl_file,
+  }.filter |$_, $file| { $file != undef }
+
+  $copier  = 'plan-orchestrator-certificates'
+  $control = '/run/plan-orchestrator/control.sock'
+
+  # One taken port fails the whole socket unit, so the daemon opens the status port itself, unless that needs root.
+  $addresses = [$listen] + [$status_listen].filter |$address| { Integer($address.split(':')[-1], 10) < 1024 }
 
   group { $user:
     ensure => present,
@@ -168,8 +175,8 @@ class galera::orchestrator (
         'listen'        => $listen,
         'status_listen' => $status_listen,
         'control'       => $control,
-        'credentials'   => '/run/credentials/plan-orchestrator.service',
-        'crl'           => $crl_seen,
+        'credentials'   => "/run/${copier}",
+        'crl'           => $crl_file.then |$_| { "/run/${copier}/crl" },
         'revocation'    => $agent['revocation'],
         'store'         => "${state_dir}/store.sqlite",
         'clusters'      => "${config_dir}/clusters.d",
@@ -188,6 +195,39 @@ class galera::orchestrator (
     require => User[$user],
   }
 
+  file { "/usr/local/sbin/${copier}":
+    ensure  => file,
+    owner   => 'root',
+    group   => 'root',
+    mode    => '0755',
+    content => file("galera/${copier}"),
+    notify  => Service[$copier],
+  }
+
+  file { "/etc/systemd/system/${copier}.service":
+    ensure  => file,
+    owner   => 'root',
+    group   => 'root',
+    mode    => '0644',
+    content => epp("galera/${copier}.service.epp", {
+        'program'   => "/usr/local/sbin/${copier}",
+        'group'     => $user,
+        'directory' => $copier,
+        'files'     => $tls_files,
+    }),
+  }
+  ~> exec { "reload systemd for ${copier}":
+    command     => 'systemctl daemon-reload',
+    path        => ['/usr/bin', '/bin'],
+    refreshonly => true,
+  }
+  ~> service { $copier:
+    ensure  => $service_ensure,
+    require => Group[$user],
+  }
+  # Without copies, a running daemon keeps its configuration and units.
+  -> File["${config_dir}/orchestrator.yaml", '/etc/systemd/system/plan-orchestrator.socket', '/etc/systemd/system/plan-orchestrator.service']
+
   file { '/etc/systemd/system/plan-orchestrator.socket':
     ensure  => file,
     owner   => 'root',
@@ -195,7 +235,7 @@ class galera::orchestrator (
     mode    => '0644',
     content => epp('galera/plan-orchestrator.socket.epp', {
         'user'      => $user,
-        'addresses' => [$listen, $status_listen],
+        'addresses' => $addresses,
         'control'   => $control,
     }),
     require => User[$user],
@@ -207,13 +247,10 @@ class galera::orchestrator (
     group   => 'root',
     mode    => '0644',
     content => epp('galera/plan-orchestrator.service.epp', {
-        'user'        => $user,
-        'config'      => "${config_dir}/orchestrator.yaml",
-        'private_key' => $private_key_file,
-        'certificate' => $certificate_file,
-        'ca'          => $ca_file,
-        'crl_dir'     => $crl_dir,
-        'seen_crl'    => $seen_crl,
+        'user'          => $user,
+        'config'        => "${config_dir}/orchestrator.yaml",
+        'copier'        => $copier,
+        'status_listen' => $status_listen,
     }),
   }
   ~> exec { 'reload systemd for plan-orchestrator':
@@ -233,11 +270,11 @@ class galera::orchestrator (
     ],
   }
 
-  # A socket cannot be made while a daemon that made its own is there; who connects just then is refused.
+  # A socket cannot be made while a daemon that made its own is there; who connects just then is refused. The
+  # services start both again, and show the journal if that fails.
   exec { 'make the sockets of plan-orchestrator anew':
-    command     => 'systemctl stop plan-orchestrator.service && systemctl restart plan-orchestrator.socket',
+    command     => 'systemctl stop plan-orchestrator.socket plan-orchestrator.service',
     path        => ['/usr/bin', '/bin'],
-    provider    => shell,
     refreshonly => true,
     subscribe   => File['/etc/systemd/system/plan-orchestrator.socket'],
     require     => Exec['reload systemd for plan-orchestrator'],
@@ -254,5 +291,11 @@ class galera::orchestrator (
     path        => ['/usr/bin', '/bin'],
     refreshonly => true,
     require     => Service['plan-orchestrator'],
+  }
+
+  if $service_ensure == 'running' {
+    plan_orchestrator_alerts { $control:
+      require => Exec['reload plan-orchestrator'],
+    }
   }
 }

@@ -9,13 +9,17 @@ RSpec.describe 'galera::orchestrator' do
   config = '/etc/plan-orchestrator/orchestrator.yaml'
   unit = '/etc/systemd/system/plan-orchestrator.service'
   socket = '/etc/systemd/system/plan-orchestrator.socket'
+  copier = '/etc/systemd/system/plan-orchestrator-certificates.service'
+
+  # {name of the copy => Puppet's file}
+  define_method(:copied) { catalogue.resource('file', copier)[:content][/^ExecStart=(.*)/, 1].scan(/(\w+)=(\S+)/).to_h }
 
   it { is_expected.to compile.with_all_deps }
 
   it "takes this host's certificate from where Debian's Puppet keeps it" do
-    is_expected.to contain_file(unit)
-      .with_content(%r{^LoadCredential=certificate:/var/lib/puppet/ssl/certs/puppet\.example\.com\.pem$})
-      .with_content(%r{^LoadCredential=ca:/var/lib/puppet/ssl/certs/ca\.pem$})
+    expect(copied).to eq('certificate' => '/var/lib/puppet/ssl/certs/puppet.example.com.pem',
+                         'private_key' => '/var/lib/puppet/ssl/private_keys/puppet.example.com.pem',
+                         'ca' => '/var/lib/puppet/ssl/certs/ca.pem', 'crl' => '/var/lib/puppet/ssl/crl.pem')
   end
 
   context 'when the agent has its certificates elsewhere' do
@@ -26,27 +30,18 @@ RSpec.describe 'galera::orchestrator' do
     let(:facts) { { 'puppet_ssl' => agent } }
 
     it 'takes them from there' do
-      is_expected.to contain_file(unit)
-        .with_content(%r{^LoadCredential=certificate:/srv/own/cert\.pem$})
-        .with_content(%r{^LoadCredential=private_key:/srv/own/key\.pem$})
-        .with_content(%r{^LoadCredential=ca:/srv/ca/bundle\.pem$})
-        .with_content(%r{^BindReadOnlyPaths=/srv/lists:/run/plan-orchestrator/crl$})
-      is_expected.to contain_file(config).with_content(%r{^crl: "/run/plan-orchestrator/crl/all\.pem"$})
+      expect(copied).to eq(agent.slice('certificate', 'private_key', 'ca', 'crl'))
     end
 
     it 'takes those of another name from beside them' do
       params[:certname] = 'plans.example.com'
-      is_expected.to contain_file(unit)
-        .with_content(%r{^LoadCredential=certificate:/srv/ssl/certs/plans\.example\.com\.pem$})
-        .with_content(%r{^LoadCredential=ca:/srv/ca/bundle\.pem$})
+      expect(copied).to include('certificate' => '/srv/ssl/certs/plans.example.com.pem', 'ca' => '/srv/ca/bundle.pem')
     end
 
     it 'takes all from another directory that is named' do
       params[:ssldir] = '/other'
-      is_expected.to contain_file(unit)
-        .with_content(%r{^LoadCredential=certificate:/other/certs/puppet\.example\.com\.pem$})
-        .with_content(%r{^LoadCredential=ca:/other/certs/ca\.pem$})
-        .with_content(%r{^BindReadOnlyPaths=/other:})
+      expect(copied).to include('certificate' => '/other/certs/puppet.example.com.pem', 'ca' => '/other/certs/ca.pem',
+                                'crl' => '/other/crl.pem')
     end
 
     it 'looks up members alone where the agent looks up servers alone' do
@@ -56,7 +51,7 @@ RSpec.describe 'galera::orchestrator' do
 
     it 'looks nothing up where the agent has no revocation list' do
       agent.delete('crl')
-      is_expected.to contain_file(unit).without_content(/^BindReadOnlyPaths/)
+      expect(copied).not_to include('crl')
       is_expected.to contain_file(config).without_content(/^crl:/)
     end
   end
@@ -89,17 +84,17 @@ RSpec.describe 'galera::orchestrator' do
     it { is_expected.to compile.and_raise_error(/routes/) }
   end
 
-  it 'gives the private key through systemd and not by a right on the file' do
-    is_expected.to contain_file(unit)
-      .with_content(%r{^LoadCredential=private_key:/var/lib/puppet/ssl/private_keys/puppet\.example\.com\.pem$})
-    is_expected.to contain_file(config)
-      .with_content(%r{^private_key: "/run/credentials/plan-orchestrator\.service/private_key"$})
+  it 'has the daemon read copies that a service keeps current' do
+    copies = copied.keys.to_h { |name| [name, "/run/plan-orchestrator-certificates/#{name}"] }
+    expect(YAML.safe_load(catalogue.resource('file', config)[:content])).to include(copies)
+    is_expected.to contain_file(unit).with_content(/^Wants=.*plan-orchestrator-certificates\.service/)
+                                     .with_content(/^After=.*plan-orchestrator-certificates\.service/)
+    is_expected.to contain_service('plan-orchestrator-certificates').that_comes_before("File[#{config}]")
   end
 
-  it 'shows the daemon the directory of the revocation list, so that it can follow the file' do
-    is_expected.to contain_file(unit)
-      .with_content(%r{^BindReadOnlyPaths=/var/lib/puppet/ssl:/run/plan-orchestrator/crl$})
-    is_expected.to contain_file(config).with_content(%r{^crl: "/run/plan-orchestrator/crl/crl\.pem"$})
+  it 'warns of what the daemon reports' do
+    is_expected.to contain_plan_orchestrator_alerts('/run/plan-orchestrator/control.sock')
+      .that_requires('Exec[reload plan-orchestrator]')
   end
 
   it 'reloads for configuration, restarts for a program or the unit' do
@@ -111,10 +106,20 @@ RSpec.describe 'galera::orchestrator' do
     is_expected.not_to contain_service('plan-orchestrator').that_subscribes_to("File[#{config}]")
   end
 
-  it 'has systemd hold the sockets that the configuration names' do
+  it 'has systemd hold a status port that only root can open' do
+    params[:status_listen] = '[::1]:80'
+    is_expected.to contain_file(socket).with_content(/^ListenStream=\[::1\]:80$/)
+  end
+
+  it 'restarts the daemon for another status port' do
+    params[:status_listen] = '127.0.0.1:9147'
+    is_expected.to contain_file(unit).with_content(/127\.0\.0\.1:9147/)
+  end
+
+  it 'has systemd hold the sockets for members and root, and not the status port, which may be taken' do
     settings = YAML.safe_load(catalogue.resource('file', config)[:content])
     streams = catalogue.resource('file', socket)[:content].scan(/^ListenStream=(.*)$/).flatten
-    expect(streams).to contain_exactly(*settings.values_at('listen', 'status_listen', 'control'))
+    expect(streams).to contain_exactly(*settings.values_at('listen', 'control'))
     is_expected.to contain_service('plan-orchestrator').that_requires('Service[plan-orchestrator.socket]')
     is_expected.to contain_file(socket).that_notifies('Exec[make the sockets of plan-orchestrator anew]')
     is_expected.to contain_exec('make the sockets of plan-orchestrator anew')
@@ -129,11 +134,13 @@ RSpec.describe 'galera::orchestrator' do
   context 'with an all-in-one Puppet' do
     let(:facts) { { 'aio_agent_version' => '8.10.0' } }
 
-    it do
-      is_expected.to contain_file(unit)
-        .with_content(%r{^LoadCredential=ca:/etc/puppetlabs/puppet/ssl/certs/ca\.pem$})
-        .with_content(%r{^BindReadOnlyPaths=/etc/puppetlabs/puppet/ssl:})
-    end
+    it { expect(copied.values).to all(start_with('/etc/puppetlabs/puppet/ssl/')) }
+  end
+
+  context 'with a service that is stopped' do
+    let(:params) { { service_ensure: 'stopped' } }
+
+    it { is_expected.to have_plan_orchestrator_alerts_resource_count(0) }
   end
 
   context 'with programs from a package' do

@@ -19,6 +19,10 @@ RSpec.describe 'galera::orchestrator', type: :class do
     File.join(@directory, name).tap { |file| File.write(file, content) }
   end
 
+  def units
+    catalogue.resources.filter_map { |one| one.title[%r{\A/etc/systemd/system/(.+)}, 1] }.map { |name| unit(name) }
+  end
+
   it 'is exposed by at most 1.5' do
     said, status = Open3.capture2e('systemd-analyze', 'security', '--offline=true', '--threshold=15',
                                    unit('plan-orchestrator.service'))
@@ -26,10 +30,24 @@ RSpec.describe 'galera::orchestrator', type: :class do
     expect(said[/Overall exposure level .*: ([\d.]+)/, 1].to_f).to be <= 1.5
   end
 
+  # systemd ignores a setting that it does not know. That is harmless only for those that restrict the daemon.
+  it 'needs nothing that systemd 239 lacks' do
+    known = %w[
+      After Also Backlog CapabilityBoundingSet Description ExecReload ExecStart ExecStartPre Group LimitNOFILE
+      ListenStream LockPersonality MemoryDenyWriteExecute NoDelay NoNewPrivileges PrivateDevices PrivateMounts
+      PrivateTmp PrivateUsers ProtectControlGroups ProtectHome ProtectKernelModules ProtectKernelTunables ProtectSystem
+      RemoveIPC Requires RequiresMountsFor Restart RestartSec RestrictAddressFamilies RestrictNamespaces
+      RestrictRealtime RuntimeDirectory RuntimeDirectoryMode RuntimeDirectoryPreserve SocketGroup SocketMode SocketUser
+      StateDirectory StateDirectoryMode SystemCallArchitectures SystemCallErrorNumber SystemCallFilter TasksMax Type
+      UMask User WantedBy Wants WatchdogSec
+    ]
+    newer_restrictions = %w[ProcSubset ProtectClock ProtectHostname ProtectKernelLogs ProtectProc RestrictSUIDSGID]
+    expect(units.flat_map { |file| File.read(file).scan(/^\w+(?==)/) } - known - newer_restrictions).to be_empty
+  end
+
   it 'has units without a mistake' do
-    files = %w[plan-orchestrator.service plan-orchestrator.socket].map { |name| unit(name) }
     path = { 'SYSTEMD_UNIT_PATH' => "#{@directory}:" }
-    said, = Open3.capture2e(path, 'systemd-analyze', 'verify', '--man=no', *files)
-    expect(said.lines.grep(/plan-orchestrator\.(service|socket)/).grep_v(/is not executable/)).to be_empty, said
+    said, = Open3.capture2e(path, 'systemd-analyze', 'verify', '--man=no', *units)
+    expect(said.lines.grep(/plan-orchestrator[\w-]*\.(service|socket)/).grep_v(/is not executable/)).to be_empty, said
   end
 end

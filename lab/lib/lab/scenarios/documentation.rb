@@ -11,8 +11,9 @@ module Lab
     FROM_ONE_SERVER = 'From one server to a cluster'
     # What a restart of the server may take, with all that has to be known before and after it.
     OUTAGE_SECONDS = 15
-    ORCHESTRATOR_FILES = %w[/etc/systemd/system/plan-orchestrator.* /usr/bin/plan-orchestrator /usr/bin/planctl
-                            /etc/plan-orchestrator /var/lib/plan-orchestrator].join(' ').freeze
+    ORCHESTRATOR_FILES = %w[/etc/systemd/system/plan-orchestrator* /usr/bin/plan-orchestrator /usr/bin/planctl
+                            /usr/local/sbin/plan-orchestrator-certificates /etc/plan-orchestrator
+                            /var/lib/plan-orchestrator].join(' ').freeze
     COMPILERS = %w[cc gcc g++ clang rustc].join(' ').freeze
 
     private
@@ -30,6 +31,7 @@ module Lab
 
     def remove_orchestrator
       server.stop_orchestrator
+      server.machine.try('systemctl', 'stop', 'plan-orchestrator-certificates')
       server.machine.run('sh', '-c', "rm -rf #{ORCHESTRATOR_FILES}; userdel plan-orchestrator; systemctl daemon-reload")
     end
 

@@ -13,6 +13,7 @@ module Lab
     ].freeze
     SERVER_FILES = %w[
       etc/plan-orchestrator/**/* etc/systemd/system/**/plan-orchestrator* usr/bin/{plan-orchestrator,planctl}
+      usr/local/sbin/plan-orchestrator-certificates
     ].freeze
 
     private
