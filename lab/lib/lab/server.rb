@@ -75,6 +75,13 @@ module Lab
       start_puppet_server
     end
 
+    # It gets a new CA if the block has removed its certificates.
+    def without_puppet_server
+      machine.run('systemctl', 'stop', 'puppetserver')
+      yield
+      start_puppet_server
+    end
+
     def running?
       machine.running? && machine.try('systemctl', 'is-active', '--quiet', 'puppetserver').ok?
     end

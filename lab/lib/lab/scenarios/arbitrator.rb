@@ -7,6 +7,10 @@ module Lab
   class Scenario
     private
 
+    def wait_for_arbitrator(data)
+      Shell.wait_until('the arbitrator to rejoin', seconds: NOTICED_SECONDS) { Status.whole?(data, size: 3) }
+    end
+
     def expect_component(size, *machines)
       machines.each do |machine|
         found = Status.wsrep(machine)&.slice(*Status::SYNCED.keys, 'wsrep_cluster_size')
@@ -30,6 +34,19 @@ Lab::Scenario.define 'arbitrator',
   expect bootstraps == 1, "there were #{bootstraps} bootstraps"
   second = run_together
   expect second.all? { |run| run.code.zero? }, "a second run changes something: #{second.map(&:meaning)}"
+
+  note 'the arbitrator gets another certificate'
+  with_expiring_certificate(member(3)) do |certificate|
+    before = member(3).run('pgrep', '-x', 'garbd')
+    run = run_agent(member(3))
+    expect_ok run
+    expect run.output.match?(/The certificate \S+ expires on/), 'the run does not warn of the expiry'
+    expect member(3).try('pgrep', '-x', 'garbd').out != before, 'garbd runs with its old certificate'
+    expect_expiry_metric(member(3), certificate)
+    wait_for_arbitrator(data)
+  end
+  expect_ok run_agent(member(3))
+  wait_for_arbitrator(data)
 
   keep_ledger(data) do |ledger|
     ledger.wait_for_rows(10)
