@@ -33,13 +33,6 @@ module Lab
       end
     end
 
-    def without_puppet_server
-      server.machine.run('systemctl', 'stop', 'puppetserver')
-      yield
-    ensure
-      server.start_puppet_server
-    end
-
     def with_noop_setting(machine)
       conf = "#{machine.platform.confdir}/puppet.conf"
       before = machine.run('cat', conf)
@@ -62,7 +55,7 @@ Lab::Scenario.define 'site-unattended', "a recovery needs no Puppet Server, and 
     run_agent(member(1), '--noop')
     member(3).write(SITE_RELEASE, 'edited by hand')
     before = site_files
-    without_puppet_server do
+    server.without_puppet_server do
       stop_one_after_another(ledger)
       boot(*cluster.members)
       expect_back_by_itself(ledger, restarts: 1..1)
