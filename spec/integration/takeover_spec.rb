@@ -84,7 +84,8 @@ RSpec.describe 'a resource of the catalog that a plan takes over' do
     FakeSession.prepare(script: [batch(1, running)], wants: ['partial_run'])
     run = apply_so({ before: "exec { '/bin/false': } -> " }, stopped)
     expect(File).to exist(path('up'))
-    expect(run.session.told(:event)).to include(include('partial_run', include('cause' => 'failure')))
+    events = run.session.told(:event).to_h { |_, message, data| [message, data] }
+    expect(events['partial_run']).to include('cause' => 'failure')
   end
 
   it 'is not started for the first time while something before the host fails' do

@@ -25,8 +25,8 @@ module Lab
     BESIDE_WATCHER = %w[--waitforlock 1 --maxwaitforlock 300].freeze
 
     # Resources whose changes are the main steps of a run.
-    STEP = %r{\ANotice: /Stage.*/((?:Package|Db_snapshot_install|Galera_bootstrap|Galera_member)\[.*|
-                                  Service\[[^\]]*\]/ensure:.*)}x.freeze
+    STEP = %r{\ANotice:\s/Stage.*/((?:Package|Db_snapshot_install|Galera_bootstrap|Galera_member)\[.*|
+                                   Service\[[^\]]*\]/ensure:.*)}x.freeze
 
     class << self
       # Whether only the main steps, warnings and errors are shown.

@@ -10,7 +10,7 @@ module Lab
 
     # Each command: what it takes, what it does, and what else there is to know.
     COMMANDS = {
-      'up' => ['[--brief] [--members N] [--platform [MEMBER=]PLATFORM]... [--module ARCHIVE|--no-module]',
+      'up' => ['[--members N] [--platform [MEMBER=]PLATFORM]... [--module ARCHIVE|--no-module] [--brief]',
                'make and boot the machines, install module and orchestrator',
                'What is there and runs is left alone. `up --members 5` adds two machines to a lab of 3; the cluster
                 keeps the size it was declared with until `fresh`. Roots are built once. The newest archive in pkg/ is
