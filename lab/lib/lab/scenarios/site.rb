@@ -53,7 +53,7 @@ Lab::Scenario.define 'site-unattended', "a recovery needs no Puppet Server, and 
     note 'a change waits for its window, a file has drifted, and the base profile is broken'
     declare_base_profile('release' => 'unapproved', 'failing' => true)
     run_agent(member(1), '--noop')
-    member(3).write(SITE_RELEASE, 'edited by hand')
+    member(3).write(Lab::Scenario::SITE_RELEASE, 'edited by hand')
     before = site_files
     server.without_puppet_server do
       stop_one_after_another(ledger)
