@@ -127,6 +127,12 @@ RSpec.describe PuppetX::Plan::WatchCard do
         expect(last_run).to eq('noop' => false, 'failed' => nil)
       end
 
+      it 'says on which interface a parameter is an address of the node' do
+        apply(manifest.sub('wait', "cluster => '127.0.0.1', wait"))
+        expect(stored['Plan_process'].dig('watcher_run', 'addresses', 'cluster'))
+          .to match('interface' => 'lo', 'addresses' => include('127.0.0.1'))
+      end
+
       it 'stays as it is when something before the host has failed' do
         apply(manifest)
         take_over

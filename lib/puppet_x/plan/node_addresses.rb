@@ -35,13 +35,18 @@ module PuppetX
 
       def by_interface
         usable = Socket.getifaddrs.select { |one| one.addr&.ip? && !link_local?(one.addr) }
-        usable.group_by(&:name).transform_values { |all| all.map { |one| one.addr.ip_address } }
+        usable.group_by { |one| text(one.name) }.transform_values { |all| all.map { |one| text(one.addr.ip_address) } }
+      end
+
+      # Ruby returns binary strings, which a catalog would turn into Binary values.
+      def text(bytes)
+        bytes.dup.force_encoding(Encoding::UTF_8).scrub
       end
 
       def link_local?(address)
         address.ipv6_linklocal? || address.ip_address.start_with?('169.254.')
       end
-      private_class_method :by_interface, :link_local?
+      private_class_method :by_interface, :text, :link_local?
     end
   end
 end

@@ -30,8 +30,4 @@ RSpec.describe PuppetX::Plan::NodeAddresses do
       expect(described_class.follow(parameters, located)).to eq('address' => expected, 'size' => 3)
     end
   end
-
-  it 'finds the real interfaces' do
-    expect(described_class.locate('address' => '127.0.0.1').dig('address', 'interface')).to eq('lo')
-  end
 end
