@@ -128,7 +128,7 @@ RSpec.describe 'docs/orchestrator.openapi.yaml' do
     ask('POST', path, 200, identity: @member, body: exchange([message(2, 'send', 'asks', 'x')]))
     ask('POST', path, 400, identity: @member, body: '{')
     ask('POST', path.sub('db1', 'db2'), 403, identity: @member, body: exchange([]))
-    ask('POST', path, 403, identity: @member, body: exchange([], incarnation: 'b' * 32).merge(admission: 'none'))
+    ask('POST', path.sub('%5Bm', '%5Bnew'), 403, identity: @member, body: exchange([]).merge(admission: 'none'))
     ask('POST', path, 404, identity: @member, body: exchange([], cluster: 'none'))
     ask('POST', path, 409, identity: @member, body: exchange([], acknowledged: 99))
     ask('POST', path, 413, identity: @member, body: 'x' * ((4 * 1024 * 1024) + 1))
