@@ -109,6 +109,25 @@ TEST_F(Arbitrator, FindsTheOthersAgainWhenItWasLeftAlone) {
   EXPECT_EQ(last["garb"].at("Exec").as_resource().title, "systemctl restart garb");
 }
 
+TEST_F(Arbitrator, RestartsGarbdInItsTurnAndReturnsIt) {
+  databases["garb"].synced = true;
+  for (const char* name : {"db1", "db2", "garb"}) {
+    databases[name].more = R"(, "cluster_size": 3)";
+    run(name);
+  }
+  Actor& garb = *members.at("garb");
+  exchange(garb.step(RunEnded{}), "garb");
+  exchange(garb.step(RunStarted{}), "garb");
+  exchange(garb.step(EventPosted{"service_refreshed", {}, "Event[service_refreshed]"}), "garb");
+  catalog_is_done("garb");
+  apply("garb");
+  EXPECT_FALSE(emitted("garb", "Galera_member"));
+  EXPECT_EQ(last["garb"].at("Exec").as_resource().title, "restart garb in its turn");
+  EXPECT_EQ(part("turn", "number"), "1");
+  EXPECT_EQ(part("turn", "of"), "null");
+  EXPECT_THAT(garb.engine().waiting(), IsEmpty());
+}
+
 TEST_F(Arbitrator, ThatHasNotReportedDoesNotHideTwoHistories) {
   registers();
   stops_with(kOne, kOther);
