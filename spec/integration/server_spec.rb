@@ -41,8 +41,9 @@ RSpec.describe 'the module on a Puppet Server' do
       at_exit { File.write(#{loaded.inspect}, $LOADED_FEATURES.join("\\n")) }
       Puppet::Util::CommandLine.new('puppet', ARGV).execute
     RUBY
-    settings = %w[confdir codedir].flat_map { |name| ["--#{name}", @confdir] } +
-               %w[vardir rundir logdir publicdir basemodulepath].flat_map { |name| ["--#{name}", "#{@confdir}/#{name}"] }
+    settings = %w[confdir codedir].flat_map { |name| ["--#{name}", @confdir] }
+    settings += %w[vardir rundir logdir publicdir basemodulepath]
+                .flat_map { |name| ["--#{name}", "#{@confdir}/#{name}"] }
     out, err, status = Open3.capture3(RbConfig.ruby, '-e', script, *arguments, '--environment', 'production', *settings)
     expect(status).to be_success, out + err
     [out, File.readlines(loaded, chomp: true)]
