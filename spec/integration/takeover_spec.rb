@@ -97,7 +97,7 @@ RSpec.describe 'a resource of the catalog that a plan takes over' do
   it 'is reported as pending by a noop run if it is not as the plan left it' do
     remember_state
     Puppet[:noop] = true
-    expect(apply("#{host} #{stopped}").messages(:notice)).to include(/'stopped', should be 'running' \(noop\)/)
+    expect(apply("#{host} #{stopped}").messages(:notice)).to include(/'stopped'(, should be| to) 'running' \(noop\)/)
     FileUtils.touch(path('up'))
     expect(apply("#{host} #{stopped}").messages(:notice).grep(/noop/)).to be_empty
   end
