@@ -8,7 +8,7 @@
 # The service can also answer the health checks of load balancers, as the script `clustercheck` does.
 #
 # Members and arbitrators include this class. Set the parameters in Hiera, or declare the class before them. On processors
-# for which the release has no program, such as arm64, nothing is installed.
+# for which the release has no program, nothing is installed. `tools/build-release --arm64` adds the one for arm64.
 #
 # @param ensure
 #   `absent` removes the service.
@@ -37,11 +37,14 @@ class galera::watcher (
   $directory = '/var/lib/galera-watch'
   $unit      = '/etc/systemd/system/galera-watch.service'
 
-  # The checksum is in the catalog: a run asks the server for the program only where it is missing or another one.
-  $checksum = $facts.dig('os', 'architecture') ? {
-    Enum['amd64', 'x86_64'] => find_file('galera/bin/galera-watch.sha256'),
-    default                 => undef,
+  $source = $facts.dig('os', 'architecture') ? {
+    Enum['amd64', 'x86_64']  => 'galera/bin/galera-watch',
+    Enum['arm64', 'aarch64'] => 'galera/bin/aarch64/galera-watch',
+    default                  => undef,
   }
+
+  # The checksum is in the catalog: a run asks the server for the program only where it is missing or another one.
+  $checksum = $source.then |$path| { find_file("${path}.sha256") }
 
   if $ensure == 'absent' {
     service { 'galera-watch':
@@ -78,7 +81,7 @@ class galera::watcher (
       owner          => 'root',
       group          => 'root',
       mode           => '0755',
-      source         => 'puppet:///modules/galera/bin/galera-watch',
+      source         => "puppet:///modules/${source}",
       checksum       => 'sha256',
       checksum_value => strip(file($checksum)),
     }

@@ -1,6 +1,6 @@
 # MariaDB's own client library, unpacked from Debian's package (tools/fetch-libmariadb). It wants the OpenSSL that the rest
 # has, and zlib.
-find_library(MARIADB_STATIC libmariadb.a PATHS ${PLAN_DEPS}/libmariadb/lib NO_DEFAULT_PATH)
+find_library(MARIADB_STATIC libmariadb.a PATHS ${PLAN_DEPS}/libmariadb/lib NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH)
 if(NOT MARIADB_STATIC)
   message(STATUS "libmariadb: build/deps/libmariadb is not there (tools/fetch-libmariadb makes it); no galera-watch")
   return()

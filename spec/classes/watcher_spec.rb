@@ -80,13 +80,28 @@ RSpec.describe 'galera::watcher' do
     end
   end
 
-  context 'with arm64, for which there is no program' do
-    let(:facts) { { 'os' => { 'family' => 'Debian', 'architecture' => 'aarch64' } } }
+  %w[aarch64 arm64].each do |architecture|
+    context "with #{architecture} and a release that was built for it" do
+      let(:facts) { { 'os' => { 'family' => 'Debian', 'architecture' => architecture } } }
 
-    it 'installs nothing' do
-      is_expected.to compile.with_all_deps
-      is_expected.not_to contain_service('galera-watch')
-      is_expected.not_to contain_file(program)
+      it 'installs the program for that processor' do
+        allow(Puppet::Parser::Files).to receive(:find_file).with('galera/bin/aarch64/galera-watch.sha256', anything)
+                                                           .and_return(@checksum)
+        is_expected.to contain_file(program).with(source: 'puppet:///modules/galera/bin/aarch64/galera-watch',
+                                                  checksum_value: digest)
+      end
+    end
+  end
+
+  { 'arm64 and a release without a program for it' => 'aarch64', 'another processor' => 's390x' }.each do |name, cpu|
+    context "with #{name}" do
+      let(:facts) { { 'os' => { 'family' => 'Debian', 'architecture' => cpu }, 'context' => name } } # uncached
+
+      it 'installs nothing' do
+        is_expected.to compile.with_all_deps
+        is_expected.not_to contain_service('galera-watch')
+        is_expected.not_to contain_file(program)
+      end
     end
   end
 end
