@@ -336,20 +336,23 @@ RSpec.describe 'The native library in a Ruby process' do
 
   it 'has its memory back after a thousand sessions' do
     skip 'a sanitizer keeps what is freed' if NativeLibrary.environment.any?
-    early, late = run(<<~RUBY)
+    (early, early_objects), (late, late_objects) = run(<<~RUBY)
       require 'fiddle'
       trim = Fiddle::Function.new(Fiddle::Handle::DEFAULT['malloc_trim'], [Fiddle::TYPE_SIZE_T], Fiddle::TYPE_INT)
       measure = lambda do |sessions|
         sessions.times { whole_session }
         GC.start
         trim.call(0)
-        resident
+        # Ruby 3.4 adds a megabyte of empty pages to its heap, so objects are counted separately.
+        heap = GC.stat(:heap_allocated_pages) * GC::INTERNAL_CONSTANTS.fetch(:HEAP_PAGE_SIZE, 16_384) / 1024
+        [resident - heap, GC.stat(:heap_live_slots)]
       end
       puts JSON.generate([measure.call(200), measure.call(1000)])
     RUBY
     RSpec.configuration.reporter.message("      resident after 200 sessions: #{early} KiB, after 1200: #{late} KiB")
     # A session of which as little as a kibibyte stayed would show as 1,000.
     expect(late - early).to be < 1024
+    expect(late_objects - early_objects).to be < 500
   end
 
   # The library has its own OpenSSL, which must not read the node's openssl.cnf: that may load providers.
