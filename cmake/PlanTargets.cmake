@@ -44,6 +44,13 @@ if(PLAN_GLIBC)
     LINKER:--push-state,--no-as-needed,-l:libpthread.so.0,-l:libdl.so.2,--pop-state)
 endif()
 
+# Debian 13's OpenSSL needs zstd. FindOpenSSL asks for it by this name, which would otherwise be the shared library.
+find_library(ZSTD_STATIC libzstd.a)
+if(ZSTD_STATIC)
+  add_library(zstd STATIC IMPORTED GLOBAL)
+  set_target_properties(zstd PROPERTIES IMPORTED_LOCATION ${ZSTD_STATIC})
+endif()
+
 # plan_program(NAME SOURCES … DEPENDS …): an executable that is shipped
 function(plan_program name)
   plan_executable(${name} ${ARGN})

@@ -9,8 +9,8 @@ debian_lists() {
   mkdir -p "$directory/lists/partial" "$directory/cache/archives/partial"
   touch "$directory/status"
   cat > "$directory/sources.list" <<SOURCES
-$type [signed-by=$keyring] http://deb.debian.org/debian $suite main
 $type [signed-by=$keyring] http://deb.debian.org/debian-security $suite-security main
+$type [signed-by=$keyring] http://deb.debian.org/debian $suite main
 SOURCES
   apt=(apt-get -qq -o "Dir::Etc::sourcelist=$directory/sources.list" -o Dir::Etc::sourceparts=/dev/null
        -o "Dir::State::lists=$directory/lists" -o "Dir::State::status=$directory/status" -o "Dir::Cache=$directory/cache"

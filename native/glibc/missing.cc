@@ -68,4 +68,17 @@ int pthread_cond_clockwait(pthread_cond_t* condition, pthread_mutex_t* mutex, cl
 PLAN_STAT()
 PLAN_STAT(64)
 
+// Since 2.38 the headers redirect these to variants that also accept the prefix 0b, which nothing here relies on.
+#if __GLIBC_PREREQ(2, 38)
+#define PLAN_STRTO(Number, name)                                              \
+  Number older_##name(const char*, char**, int) noexcept __asm__(#name);      \
+  Number __isoc23_##name(const char* text, char** end, int base) noexcept {   \
+    return older_##name(text, end, base);                                     \
+  }
+PLAN_STRTO(long, strtol)
+PLAN_STRTO(unsigned long, strtoul)
+PLAN_STRTO(long long, strtoll)
+PLAN_STRTO(unsigned long long, strtoull)
+#endif
+
 }  // extern "C"
