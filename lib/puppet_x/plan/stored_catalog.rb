@@ -15,7 +15,7 @@ module PuppetX
       # Without the terminus `rest` the agent gathers no facts, and never falls back to the site's catalog.
       OPTIONS = %w[--use_cached_catalog --catalog_terminus=json --catalog_cache_terminus=json --usecacheonfailure
                    --no-strict_environment_mode --no-resubmit_facts --prerun_command= --postrun_command=
-                   --http_connect_timeout=5s --http_read_timeout=30s].freeze
+                   --http_connect_timeout=5s --http_read_timeout=30s --no-manage_internal_file_permissions].freeze
 
       attr_reader :path
 

@@ -89,4 +89,13 @@ RSpec.describe PuppetX::Plan::Bundler do
     write('a/plans/one.plan', "plan a::one { } # \xff")
     expect { bundle('a::one') }.to raise_error(Puppet::Error, /is not UTF-8 text/)
   end
+
+  # The agent resolves all facts for a bundle that names them, even as a local variable. That takes a quarter of a run
+  # that the watcher starts.
+  %w[galera::host galera::arbitrator].each do |plan|
+    it "finds no $facts in what #{plan} needs" do
+      files = described_class.bundle(plan, 'galera' => File.expand_path('../../../..', __dir__))['files']
+      expect(files.select { |file| file['text'].match?(/\$\{?(::)?facts\b/) }.map { |file| file['path'] }).to eq([])
+    end
+  end
 end
