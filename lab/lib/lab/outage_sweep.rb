@@ -118,10 +118,12 @@ module Lab
       File.write(log_file(outage, 'operator.log'), course.operator.transcript.join)
     end
 
-    # The rows are compared first: the status has called the cluster healthy.
+    # The rows are compared first: the status has called the cluster healthy. A rolling restart may still be between two
+    # turns then, and has to end before all members can be read.
     def complaints_afterwards(outage, course)
-      rows = @workload.complaints
+      rows = @workload.complaints unless outage.circumstance == :rolling_restart
       last = run_agents_until { |runs| runs.all? { |run| run.code.zero? } }
+      rows ||= @workload.complaints
       keep(outage, last, 'afterwards')
       remove_replaced_state(Machine.new(outage.subject)) if outage.circumstance == :old_image
       [*rows, *dead_letters(course.runs), *complaints_of_runs(last), *complaints_of_last(last),

@@ -9,8 +9,33 @@ module Lab
   class Scenario
     # The environment that goes on with the earlier release, as a site has one that tries a new module first.
     EARLIER = 'earlier'
+    # Both releases had most options in the hashes `parameters` and `snapshot`.
+    MEMBER_WITH_HASHES = <<~'PUPPET'
+      node default {
+        class { 'galera::member':
+          cluster    => 'cluster_1',
+          snapshot   => lookup('lab::snapshot'),
+          parameters => {
+            'wait'                   => 180,
+            'desired_role'           => $trusted['hostname'] ? { 'db2' => 0, default => 'follower' },
+            'wsrep_provider_options' => 'gcache.size=64M',
+            'override_options'       => { 'mysqld' => { 'max_connections' => 300 } },
+          },
+          %<more>s
+        }
+      }
+    PUPPET
+    MORE_PARAMETERS = { '0.1.0' => '',
+                        '0.2.0' => "override_options => { 'mysqld' => { 'wait_timeout' => 600 } }," }.freeze
 
     private
+
+    # What the manifest decides: each member's role, and the settings of its server.
+    def cluster_settings
+      [asked_of_all('SELECT @@max_connections, @@wait_timeout, @@wsrep_cluster_name, @@wsrep_sst_method'),
+       asked_of_all("SELECT REGEXP_SUBSTR(@@wsrep_provider_options, 'gcache.size = [^;]*')"),
+       cluster.status['members'].to_h { |one| one.values_at('certname', 'role') }]
+    end
 
     # Puppet Server keeps the types of two releases apart only where these files are.
     def generate_types(*environments)
@@ -63,4 +88,33 @@ Lab::Scenario.define 'released-upgrade',
 ensure
   server.environment.remove(Lab::Scenario::EARLIER)
   server.install_module(Lab::Release.find)
+end
+
+{ '0.1.0' => 'b896a25', '0.2.0' => 'e3c8b93' }.each do |version, commit|
+  Lab::Scenario.define "manifest-of-#{version}",
+                       "galera::member as written for #{version}: this release keeps the cluster and its settings" do
+    server.install_module(Lab::EarlierRelease.find(commit))
+    fresh_cluster
+    self.class.runs_with = { 'site' => "written for #{version}" } # other scenarios must not reuse this cluster
+    declare_node(format(Lab::Scenario::MEMBER_WITH_HASHES, more: Lab::Scenario::MORE_PARAMETERS.fetch(version)))
+    expect_ok [orchestrator_run, *run_together]
+    expect_together
+    expect_everywhere 'SELECT @@max_connections, COUNT(*) FROM shop.products', /\A300\s+5\z/
+    expect_ok run_together # a member that started early learns the others' addresses
+    expect member_with_role(0).name == 'db2', 'db2 is not the leader'
+    before = cluster_settings
+
+    server.install_module(Lab::Release.find)
+    keep_ledger do
+      expect_databases_untouched { expect_ok [orchestrator_run, *run_together] }
+      expect_quiet_runs
+    end
+    after = cluster_settings
+    expect after == before, "the cluster has changed from #{before} to #{after}"
+    expect_told(command: true)
+  ensure
+    server.install_module(Lab::Release.find)
+    declare
+    server.apply_own_catalog
+  end
 end
