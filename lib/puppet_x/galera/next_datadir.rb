@@ -34,7 +34,7 @@ module PuppetX
       def belongs_in?(file)
         return true if @named && pending?
 
-        !file.nil? && File.exist?(file) && File.binread(file).include?(COMMENT)
+        !file.nil? && File.file?(file) && File.binread(file).include?(COMMENT)
       end
 
       private
