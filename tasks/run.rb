@@ -9,6 +9,8 @@ class GaleraTask
   CONFIRM = 'run the task again with confirm=true, and without --noop'
   GET_MODULE = "Run the task on the orchestrator's host, after 'puppet agent -t' there."
   RESTORE_OPTIONS = %w[timeout title from backup until until_seqno latest cancel].freeze
+  # Before release 0.4.0 these commands ignore the option `noop`, and act without a confirmation.
+  UNCONFIRMED = %i[backup compare copy_store restore_copy emergency_start emergency_join].freeze
   TASKS = {
     'status' => -> { status },
     'members' => -> { members },
@@ -76,7 +78,7 @@ class GaleraTask
   end
 
   def backups
-    given = options('from', 'adopt', *('verify' unless @parameters['_noop']))
+    given = options('from', 'adopt', *('verify' unless ignores_noop?))
     invoke(:backups, [*@parameters['title']], given.merge(@apply ? { yes: true } : {}))
   end
 
@@ -111,7 +113,6 @@ class GaleraTask
     emergency(:emergency_start, @parameters['lines'] || [], options('prepare').merge(@apply ? { yes: true } : {}))
   end
 
-  # These tasks do not support --noop: even a preview may recover the position, and `prepare` stops the server.
   def emergency(action, arguments, flags = {})
     accepted = Array(@parameters['accept']).join(',')
     result = invoke(action, arguments, options('timeout').merge(flags, accept: accepted))
@@ -150,8 +151,9 @@ class GaleraTask
   end
 
   def invoke(action, arguments, options)
-    raise Error.new('not-installed', "The module on this host is too old. #{GET_MODULE}") unless face.action?(:stop)
+    raise Error.new('not-installed', "The module on this host is too old. #{GET_MODULE}") if too_old?(action)
 
+    options = options.merge(noop: true) if @parameters['_noop']
     begin
       without_progress { face.public_send(action, *arguments, options) }
     rescue ArgumentError => e
@@ -159,6 +161,14 @@ class GaleraTask
     rescue Puppet::Error => e
       raise Error.new(kind_of(e), e.message)
     end
+  end
+
+  def too_old?(action)
+    !face.action?(:stop) || !face.action?(action) || (ignores_noop? && UNCONFIRMED.include?(action))
+  end
+
+  def ignores_noop?
+    @parameters['_noop'] && face.singleton_class.ancestors.none? { |one| one.name == 'PuppetX::Plan::NoopActions' }
   end
 
   # Over SSH with a tty, standard error would be mixed into the JSON.

@@ -81,6 +81,16 @@ RSpec.describe 'puppet galera emergency_start and emergency_join' do
     expect([state.held?, record.read]).to eq([false, nil])
   end
 
+  it 'shows the risks with noop, and neither starts nor joins a prepared member' do
+    running = line_of_db2('serial' => 0, 'seqno' => 20)
+    before = record.read
+    expect(galera(:emergency_start, yes: true, accept: 'missing:db2', noop: true))
+      .to include('done' => false, 'risks' => include('missing:db2'), 'to_do_it' => /without --noop/)
+    others_answer(:somebody)
+    expect(galera(:emergency_join, running, noop: true)).to include('done' => false, 'refusal' => nil)
+    expect([starts, record.read, state.held?]).to eq([[], before, true])
+  end
+
   it 'holds the server before it prints a line, and gives each line a higher serial number' do
     first, second = Array.new(2) { galera(:emergency_start, prepare: true) }
     expect(state).to be_held

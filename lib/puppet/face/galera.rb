@@ -4,18 +4,23 @@ require 'puppet/face'
 require_relative '../../puppet_x/galera/cluster_status'
 require_relative '../../puppet_x/galera/operator_word'
 require_relative '../../puppet_x/galera/start_of_all'
+require_relative '../../puppet_x/plan/noop_actions'
 require_relative '../../puppet_x/plan/operator'
 
 Puppet::Face.define(:galera, '0.1.0') do
+  extend PuppetX::Plan::NoopActions
+
   license 'Apache License, Version 2.0'
   summary 'Show the status of Galera clusters, run planned work, and recover them manually.'
   description <<-TEXT
     Shows the status of the orchestrator's clusters, or this node's stored state if it cannot query the orchestrator.
     Takes members out for maintenance, restarts them one at a time, and stops or starts a whole cluster. Lets a cluster
     continue when members, or the newest data, are permanently lost.
+
+    With --noop, every action only shows what it would do, even with --yes.
   TEXT
 
-  action(:status) do
+  action(:status, supports_noop: true) do
     default
     summary 'Show clusters and their members.'
     arguments '[<cluster>]'
@@ -65,7 +70,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     when_rendering(:console) { |status| PuppetX::Galera::ClusterStatus.table(status) }
   end
 
-  action(:members) do
+  action(:members, supports_noop: true) do
     summary 'List members with their state and position (state UUID and seqno).'
     arguments '[<cluster>]'
     description <<-TEXT
@@ -90,7 +95,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     when_rendering(:console) { |members| PuppetX::Galera::ClusterStatus.members_table(members) }
   end
 
-  action(:start) do
+  action(:start, supports_noop: true) do
     summary 'Start a stopped cluster, or its stopped members.'
     arguments '<cluster>'
     description <<-TEXT
@@ -118,10 +123,11 @@ Puppet::Face.define(:galera, '0.1.0') do
     when_invoked do |cluster, options|
       patience = Puppet::Settings::TTLSetting.munge(options[:timeout] || '10m', '--timeout')
       api = PuppetX::Plan::Operator.at(options[:orchestrator])
-      next PuppetX::Galera::StartOfAll.new(api, cluster, patience: patience).call unless options[:dry_run]
+      preview = { dry_run: '--dry-run', noop: '--noop' }.select { |name, _| options[name] }.values
+      next PuppetX::Galera::StartOfAll.new(api, cluster, patience: patience).call if preview.empty?
 
       word = PuppetX::Galera::OperatorWord.new(api, cluster, nil)
-      word.say('starts', 'leave out --dry-run', done: false, value: true)
+      word.say('starts', "leave out #{preview.join(' and ')}", done: false, value: true)
     end
 
     when_rendering(:console) do |result|
@@ -129,7 +135,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     end
   end
 
-  action(:exclude) do
+  action(:exclude, supports_noop: true) do
     summary 'Let a cluster continue without a member that is permanently lost.'
     arguments '<cluster> <member>'
     description <<-TEXT
@@ -170,7 +176,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     when_rendering(:console) { |word| PuppetX::Galera::OperatorWord.text(word) }
   end
 
-  action(:bootstrap) do
+  action(:bootstrap, supports_noop: true) do
     summary 'Bootstrap a cluster from one member, even if others have newer or different data.'
     arguments '<cluster> <member>'
     description <<-TEXT

@@ -3,10 +3,13 @@
 require 'puppet/face'
 require_relative '../../puppet_x/plan/bundler'
 require_relative '../../puppet_x/plan/checker'
+require_relative '../../puppet_x/plan/noop_actions'
 require_relative '../../puppet_x/plan/table'
 require_relative '../../puppet_x/plan/written_down'
 
 Puppet::Face.define(:plan_process, '0.1.0') do
+  extend PuppetX::Plan::NoopActions
+
   license 'Apache License, Version 2.0'
   summary 'Inspect the plan processes of this node, and check plans.'
   description <<-TEXT
@@ -14,7 +17,7 @@ Puppet::Face.define(:plan_process, '0.1.0') do
     agent run. Its state is stored between runs; this command shows that state.
   TEXT
 
-  action(:list) do
+  action(:list, supports_noop: true) do
     default
     summary 'List the processes of this node.'
     returns "An array of hashes: 'resource', 'plan', 'states', 'waits_for', 'seen'."
@@ -36,7 +39,7 @@ Puppet::Face.define(:plan_process, '0.1.0') do
     end
   end
 
-  action(:show) do
+  action(:show, supports_noop: true) do
     summary 'Show the variables and queues of a process.'
     arguments '<resource>'
     description 'Values that are Sensitive are not shown.'
@@ -56,7 +59,7 @@ Puppet::Face.define(:plan_process, '0.1.0') do
     when_rendering(:console) { |process| JSON.pretty_generate(process) }
   end
 
-  action(:check) do
+  action(:check, supports_noop: true) do
     summary "Check a plan from this environment's modules for errors."
     arguments '<plan>'
     description 'Runs the same check as catalog compilation. Needs `planctl`, in the PATH or in the module galera.'
@@ -66,7 +69,8 @@ Puppet::Face.define(:plan_process, '0.1.0') do
     when_invoked do |plan, _options|
       modules = Puppet.lookup(:current_environment).modules.to_h { |mod| [mod.name, mod.path] }
       bundle = PuppetX::Plan::Bundler.bundle(plan, modules)
-      verdict = PuppetX::Plan::Checker.new(File.join(modules.fetch('galera', ''), 'files', 'bin')).verdict(bundle)
+      programs = File.join(modules.fetch('galera', ''), 'files', 'bin')
+      verdict = PuppetX::Plan::Checker.new(programs, modules).verdict(bundle)
       raise Puppet::Error, 'planctl is missing or cannot be run: nothing was checked' if verdict == :unchecked
       raise Puppet::Error, verdict unless verdict == :good
 

@@ -16,8 +16,8 @@ module PuppetX
       ACCEPTED = "the job goes on: 'puppet galera status' shows the cluster"
       GONE = { 'state' => 'failed', 'error' => 'the member no longer reports' }.freeze
 
-      # The last overview of the cluster
-      attr_reader :overview
+      # The last overview of the cluster, and the certnames of those that run the job
+      attr_reader :overview, :members
 
       # +api+: an Operator. +options+: for Background::Job.
       def initialize(api, cluster, task, options, out: $stderr)

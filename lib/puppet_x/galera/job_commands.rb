@@ -20,11 +20,15 @@ module PuppetX
       end
 
       def backup
+        return preview('backup', 'one of %s makes a backup', { 'name' => @options[:title] }) if @options[:noop]
+
         finished, backup = run('backup', { 'name' => @options[:title] })
         { 'cluster' => @cluster, 'finished' => finished, 'backup' => backup }
       end
 
       def compare
+        return preview('compare', '%s compare their rows', {}) if @options[:noop]
+
         finished, found, left_out = run('compare', {})
         found &&= found.merge('unchecked' => left_out + found['unchecked'])
         { 'cluster' => @cluster, 'finished' => finished, 'health' => found && verdict(found) }.merge(found.to_h)
@@ -56,6 +60,8 @@ module PuppetX
       end
 
       def self.unfinished_text(result)
+        return OperatorWord.text(result) if result['done'] == false
+
         result['finished'].nil? ? 'started' : 'not finished in time; the job goes on'
       end
       private_class_method :unfinished_text
@@ -66,6 +72,13 @@ module PuppetX
         return 'different' if comparison['differences'].any?
 
         comparison['unchecked'].empty? ? 'healthy' : 'unknown'
+      end
+
+      def preview(task, effect, options)
+        job = ClusterJob.new(api, @cluster, task, options)
+        result = job.submit(apply: false)
+        result.merge('said' => [format(effect, job.members.join(', ')), *result['said']], 'finished' => nil,
+                     'to_do_it' => 'leave out --noop')
       end
 
       # Whether the job has finished, nil if the command does not wait; its result; and the plan's remarks

@@ -34,6 +34,10 @@ module PuppetX
         raise Puppet::Error, "Cannot keep a copy of the store in #{@directory}: #{e.message}"
       end
 
+      def preview
+        "copies the store to #{@directory}, and deletes all but the newest #{@keep} copies there"
+      end
+
       private
 
       # Net::HTTP does not notice a body that ends early. SQLite's header has the size and the number of pages.

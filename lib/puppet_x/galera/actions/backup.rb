@@ -3,7 +3,7 @@
 require_relative '../job_commands'
 
 Puppet::Face.define(:galera, '0.1.0') do
-  action(:backup) do
+  action(:backup, supports_noop: true) do
     summary 'Make a backup now.'
     arguments '<cluster>'
     description <<-TEXT

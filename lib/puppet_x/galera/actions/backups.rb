@@ -3,7 +3,7 @@
 require_relative '../backup/listing'
 
 Puppet::Face.define(:galera, '0.1.0') do
-  action(:backups) do
+  action(:backups, supports_noop: true) do
     summary 'List the backups in the repository, or verify one again.'
     arguments '[<name>]'
     description <<-TEXT
@@ -51,6 +51,7 @@ Puppet::Face.define(:galera, '0.1.0') do
         next listing.adopt(name, apply: options.key?(:yes))
       end
       next listing.of(name, cluster: cluster) unless options[:verify]
+      next listing.preview_verification(name, options[:verify], cluster: cluster) if options[:noop]
 
       listing.verify(name, options[:verify], ->(text) { $stderr.write("#{text}\n") }, cluster: cluster)
     end

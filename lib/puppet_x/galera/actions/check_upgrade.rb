@@ -3,7 +3,7 @@
 require_relative '../upgrade_report'
 
 Puppet::Face.define(:galera, '0.1.0') do
-  action(:check_upgrade) do
+  action(:check_upgrade, supports_noop: true) do
     summary 'Check whether this member can be upgraded to another release of MariaDB.'
     arguments '<release>'
     description <<-TEXT

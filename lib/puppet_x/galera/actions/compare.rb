@@ -3,7 +3,7 @@
 require_relative '../job_commands'
 
 Puppet::Face.define(:galera, '0.1.0') do
-  action(:compare) do
+  action(:compare, supports_noop: true) do
     summary 'Check that all members have the same rows.'
     arguments '<cluster>'
     description <<-TEXT

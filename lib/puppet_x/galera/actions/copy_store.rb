@@ -4,7 +4,7 @@ require_relative '../../plan/operator'
 require_relative '../store_copies'
 
 Puppet::Face.define(:galera, '0.1.0') do
-  action(:copy_store) do
+  action(:copy_store, supports_noop: true) do
     summary "Copy the orchestrator's store to this host."
     description <<-TEXT
       Fetches a consistent copy from the running orchestrator, with this node's certificate, which needs access to the
@@ -28,12 +28,18 @@ Puppet::Face.define(:galera, '0.1.0') do
 
     when_invoked do |options|
       copies = PuppetX::Galera::StoreCopies.new(**options.slice(:directory, :keep))
+      next { 'done' => false, 'said' => [copies.preview] } if options[:noop]
+
       file = copies.add(PuppetX::Plan::Operator.at(options[:orchestrator]).backup)
       { 'file' => file, 'bytes' => File.size(file) }
     rescue PuppetX::Plan::Operator::Failed => e
       raise Puppet::Error, "Cannot copy the orchestrator's store: #{e.message}"
     end
 
-    when_rendering(:console) { |copy| "#{copy['file']}: #{copy['bytes']} bytes" }
+    when_rendering(:console) do |copy|
+      next [*copy['said'], PuppetX::Plan::NoopActions::UNCHANGED].join("\n") if copy['done'] == false
+
+      "#{copy['file']}: #{copy['bytes']} bytes"
+    end
   end
 end

@@ -4,7 +4,7 @@ require_relative '../emergency/command'
 require_relative '../emergency/text'
 
 Puppet::Face.define(:galera, '0.1.0') do
-  action(:emergency_join) do
+  action(:emergency_join, supports_noop: true) do
     summary 'Let this member join its running cluster, without the orchestrator.'
     arguments '<line>'
     description <<-TEXT

@@ -4,7 +4,7 @@ require_relative '../emergency/command'
 require_relative '../emergency/text'
 
 Puppet::Face.define(:galera, '0.1.0') do
-  action(:emergency_start) do
+  action(:emergency_start, supports_noop: true) do
     summary 'Start a stopped cluster on this member, without the orchestrator.'
     arguments '[<line> ...]'
     description <<-TEXT

@@ -3,7 +3,7 @@
 require_relative '../planned_options'
 
 Puppet::Face.define(:galera, '0.1.0') do
-  action(:maintenance) do
+  action(:maintenance, supports_noop: true) do
     summary 'Take a member out of service for maintenance, or bring it back.'
     arguments '<cluster> <member> on|off'
     description <<-TEXT

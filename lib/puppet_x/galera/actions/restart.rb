@@ -3,7 +3,7 @@
 require_relative '../planned_options'
 
 Puppet::Face.define(:galera, '0.1.0') do
-  action(:restart) do
+  action(:restart, supports_noop: true) do
     summary 'Restart the database servers or reboot the machines, one member at a time.'
     arguments '<cluster> [<member>]'
     description <<-TEXT

@@ -4,7 +4,7 @@ require_relative '../job_commands'
 require_relative '../planned_work'
 
 Puppet::Face.define(:galera, '0.1.0') do
-  action(:restore) do
+  action(:restore, supports_noop: true) do
     summary 'Replace the data of a cluster with a backup, up to a time or a position.'
     arguments '<cluster>'
     description <<-TEXT

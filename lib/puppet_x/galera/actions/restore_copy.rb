@@ -3,7 +3,7 @@
 require_relative '../backup/member_commands'
 
 Puppet::Face.define(:galera, '0.1.0') do
-  action(:restore_copy) do
+  action(:restore_copy, supports_noop: true) do
     summary 'Restore into a private server on this member, to get single tables back.'
     arguments '[<name>]'
     description <<-TEXT

@@ -3,7 +3,7 @@
 require_relative '../backup/member_commands'
 
 Puppet::Face.define(:galera, '0.1.0') do
-  action(:statements) do
+  action(:statements, supports_noop: true) do
     summary 'List archived statements, each with the option that restores to just before it.'
     arguments '[<name>]'
     description <<-TEXT

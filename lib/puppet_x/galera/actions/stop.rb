@@ -3,7 +3,7 @@
 require_relative '../planned_options'
 
 Puppet::Face.define(:galera, '0.1.0') do
-  action(:stop) do
+  action(:stop, supports_noop: true) do
     summary 'Stop a whole cluster, and keep it stopped.'
     arguments '<cluster>'
     description <<-TEXT

@@ -35,15 +35,17 @@ module PuppetX
 
         # +id+: of a backup, or 'newest'.
         def verify(name, id, progress, cluster: nil)
-          config = Config.only(name)
-          repository = Repository.new(config, cluster: cluster || config.cluster)
-          manifest = id == 'newest' ? repository.backups.last : repository.backup(id, damaged: true)
-          raise Error, "the repository #{repository.location} has no backup that can be verified" unless manifest
-
+          repository, manifest = find(name, id, cluster)
           record = writable?(repository, progress)
           MemberLock.try { verify_and_report(repository, manifest, progress, record) } ||
             raise(Error.new('a backup or a verification is running on this member', 'wait, or use another member'))
           { 'repositories' => [describe(repository)], 'said' => "Backup #{manifest.id} is verified." }
+        end
+
+        def preview_verification(name, id, cluster: nil)
+          repository, manifest = find(name, id, cluster)
+          { 'repositories' => [describe(repository)], 'done' => false,
+            'said' => "Without --noop, backup #{manifest.id} is restored into a private server and checked." }
         end
 
         def adopt(name, apply:)
@@ -59,6 +61,15 @@ module PuppetX
 
         def text(result)
           [*result['repositories'].map { |one| lines(one).join("\n") }, *result['said']].join("\n\n")
+        end
+
+        def find(name, id, cluster)
+          config = Config.only(name)
+          repository = Repository.new(config, cluster: cluster || config.cluster)
+          manifest = id == 'newest' ? repository.backups.last : repository.backup(id, damaged: true)
+          raise Error, "the repository #{repository.location} has no backup that can be verified" unless manifest
+
+          [repository, manifest]
         end
 
         def describe(repository)
@@ -110,7 +121,7 @@ module PuppetX
           [*backup.values_at('id', 'time', 'seqno'), backup['size'] && Bytes.text(backup['size']),
            *backup.values_at('version', 'member'), backup['problem'] ? "unusable: #{backup['problem']}" : state]
         end
-        private_class_method :describe, :spans, :verify_and_report, :writable?, :lines, :row
+        private_class_method :find, :describe, :spans, :verify_and_report, :writable?, :lines, :row
       end
     end
   end

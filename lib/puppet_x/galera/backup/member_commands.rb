@@ -34,11 +34,14 @@ module PuppetX
         def restore_copy
           if @options[:remove]
             refuse_with('--remove', *TARGET, :directory, :from)
-            return PrivateCopy.new.remove
+            return @options[:noop] ? PrivateCopy.new.preview_removal : PrivateCopy.new.remove
           end
 
-          PrivateCopy.new.create(repository, @options.slice(*TARGET).transform_keys(&:to_s),
-                                 ->(text) { $stderr.write("#{text}\n") }, directory: @options[:directory])
+          request = @options.slice(*TARGET).transform_keys(&:to_s)
+          directory = @options[:directory]
+          return PrivateCopy.new.preview(repository, request, directory: directory) if @options[:noop]
+
+          PrivateCopy.new.create(repository, request, ->(text) { $stderr.write("#{text}\n") }, directory: directory)
         end
 
         private

@@ -2,6 +2,7 @@
 
 require 'fileutils'
 require 'shellwords'
+require_relative '../../plan/noop_actions'
 require_relative '../account'
 require_relative '../command'
 require_relative '../durable'
@@ -26,6 +27,7 @@ module PuppetX
         REMOVE = 'puppet galera restore_copy --remove'
 
         def self.text(result)
+          return [*result['said'], Plan::NoopActions::UNCHANGED].join("\n") if result['done'] == false
           if result['removed']
             return result['directory'] ? "Removed the copy in #{result['directory']}." : 'This member has no copy.'
           end
@@ -51,9 +53,7 @@ module PuppetX
         # +request+: see Target.resolve. +directory+: by default beside the data directory.
         def create(repository, request, progress, directory: nil)
           exclusively do
-            raise Error.new("this member already has a copy in #{recorded}", "remove it with '#{REMOVE}'") if recorded
-
-            directory = checked(directory, Server.new(repository.config.service).datadir)
+            directory = free_directory(repository, directory)
             target = Target.resolve(repository, request)
             restore(Preparation.new(repository, target, progress), directory, repository.config.user)
             { 'target' => target.to_h.slice(*%w[backup state_uuid seqno position time transactions notes]),
@@ -65,7 +65,26 @@ module PuppetX
           exclusively { { 'removed' => true, 'directory' => discard } }
         end
 
+        def preview(repository, request, directory: nil)
+          directory = free_directory(repository, directory)
+          target = Target.resolve(repository, request).to_h
+          effect = "restores backup #{target['backup']} up to position #{target['position']} (#{target['time']}) " \
+                   "into #{directory}, and starts a private server there"
+          { 'done' => false, 'directory' => directory, 'said' => [effect, *target['notes']] }
+        end
+
+        def preview_removal
+          effect = recorded ? "stops the private server, and deletes #{recorded}" : 'this member has no copy'
+          { 'done' => false, 'directory' => recorded, 'said' => [effect] }
+        end
+
         private
+
+        def free_directory(repository, directory)
+          raise Error.new("this member already has a copy in #{recorded}", "remove it with '#{REMOVE}'") if recorded
+
+          checked(directory, Server.new(repository.config.service).datadir)
+        end
 
         def exclusively
           File.open("#{@record}.lock", File::RDWR | File::CREAT, 0o600) do |lock|

@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../../plan/noop_actions'
 require_relative '../member_state'
 require_relative 'line'
 require_relative 'member'
@@ -16,6 +17,12 @@ module PuppetX
       #    'members' => [{'member' => 'db1', 'position' => '…:9', 'note' => '…'}], 'risks' => {'missing:db3' => '…'},
       #    'line' => nil, 'to_do_it' => '…'}
       class Command
+        EFFECTS = {
+          prepare: 'stops its database server unless that is Primary, keeps it stopped, and prints its line',
+          preview: "starts the cluster, once it is prepared with 'puppet galera emergency_start --prepare'",
+          join: 'stops its database server unless that is Primary, compares its data with the line, and joins'
+        }.freeze
+
         # +options+: those of the command line.
         def self.run(task, lines, options)
           parsed = lines.flat_map { |text| text.scrub.split }.map { |text| Line.parse(text) }
@@ -24,8 +31,8 @@ module PuppetX
 
           progress = ->(text) { $stderr.write("#{text}\n") }
           Member.exclusively(progress) do |member|
-            new(member, parsed, accepted: options[:accept].to_s.split(','), watch: watch, progress: progress)
-              .public_send(task)
+            command = new(member, parsed, accepted: options[:accept].to_s.split(','), watch: watch, progress: progress)
+            options[:noop] ? command.dry_run(task) : command.public_send(task)
           end
         end
 
@@ -86,15 +93,31 @@ module PuppetX
           conclude(verdict, outcome, 'is in the cluster')
         end
 
+        # A check of the server may run crash recovery, so the plan is only asked about one that is held already.
+        def dry_run(task)
+          said = ["#{@member.name} #{EFFECTS.fetch(task)}.", PuppetX::Plan::NoopActions::UNCHANGED]
+          return result({}, 'said' => said) if task == :prepare || !@member.held?
+
+          @seen = @member.observe(noop: true)
+          verdict = verdict_on(task == :join ? 'join' : 'start', false)
+          return refused(verdict) if verdict['refusal']
+
+          task == :join ? result(verdict, 'said' => said) : unconfirmed(verdict, '--yes')
+        end
+
         private
 
         def ask(task, hold: false)
           @progress.call('stopping the database server, and reading its position') if hold
           @seen = @member.observe(hold: hold)
-          verdict = @plan.verdict(@member.knowledge.merge('task' => task, 'observation' => @seen, 'lines' => @lines,
-                                                          'stop_tried' => hold, 'start_id' => @member.start_id,
-                                                          'least_serial' => [Time.now.to_i, 1].max))
+          verdict = verdict_on(task, hold)
           verdict['hold'] ? ask(task, hold: true) : verdict
+        end
+
+        def verdict_on(task, stop_tried)
+          @plan.verdict(@member.knowledge.merge('task' => task, 'observation' => @seen, 'lines' => @lines,
+                                                'stop_tried' => stop_tried, 'start_id' => @member.start_id,
+                                                'least_serial' => [Time.now.to_i, 1].max))
         end
 
         def accepted?(verdict)

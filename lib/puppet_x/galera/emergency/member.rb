@@ -2,6 +2,8 @@
 
 require_relative '../../plan/run_id'
 require_relative '../../plan/stored_state'
+require_relative '../member_state'
+require_relative '../unit'
 
 module PuppetX
   module Galera
@@ -76,8 +78,12 @@ module PuppetX
             'last_report' => 'seen' }.transform_values { |variable| @stored.variable(variable) }
         end
 
-        def observe(hold: false)
-          apply(:galera_observe, **places, hold: hold)
+        def held?
+          MemberState.new.held? && !Unit.new(@stored.variable('service_name')).look.running?
+        end
+
+        def observe(hold: false, noop: false)
+          apply(:galera_observe, **places, hold: hold, noop: noop)
         end
 
         # Yields when no check refuses the start, before anything is changed.
