@@ -1,0 +1,13 @@
+# frozen_string_literal: true
+
+# Run by tools/check-types.
+target :lib do
+  signature 'sig'
+  Dir.glob('puppet_x/**/*.rbs', base: 'sig').each { |path| check "lib/#{path.delete_suffix('.rbs')}.rb" }
+  library 'digest', 'etc', 'fileutils', 'json', 'open3', 'securerandom', 'shellwords', 'socket', 'tempfile', 'time',
+          'timeout', 'tmpdir', 'uri'
+  configure_code_diagnostics(Steep::Diagnostic::Ruby.default) do |levels|
+    levels[Steep::Diagnostic::Ruby::MethodDefinitionMissing] = :error
+    levels[Steep::Diagnostic::Ruby::UnannotatedEmptyCollection] = nil
+  end
+end
