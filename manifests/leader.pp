@@ -55,6 +55,11 @@
 #   time, while all are Synced. Default: no upgrades.
 # @param package_name
 #   The package to which `package_ensure` applies. Default: `mariadb-server`.
+# @param kept_copies_directory
+#   An existing directory for the copy that is made before a full state transfer replaces rows that the cluster may
+#   lack. Default: the parent of the data directory.
+# @param replace_without_copy
+#   Whether such data is replaced although there is no room for the copy. Default: the member waits for an operator.
 # @param drain_timeout
 #   The number of seconds that clients get to finish before a planned stop of the database server. Default: 60.
 # @param drain_command
@@ -84,6 +89,8 @@ define galera::leader (
   Optional[String[1]]                $drain_command          = undef,
   Optional[String[1]]                $undrain_command        = undef,
   Optional[String[1]]                $reboot_command         = undef,
+  Optional[Galera::Absolute_path]    $kept_copies_directory  = undef,
+  Optional[Boolean]                  $replace_without_copy   = undef,
   Hash[String[1], Hash[String[1], Optional[Variant[Galera::Option_value, Deferred, Sensitive[Deferred], Array]]]] $override_options = {},
 ) {
   galera::host { $title:
@@ -108,5 +115,7 @@ define galera::leader (
     drain_command          => $drain_command,
     undrain_command        => $undrain_command,
     reboot_command         => $reboot_command,
+    kept_copies_directory  => $kept_copies_directory,
+    replace_without_copy   => $replace_without_copy,
   }
 }

@@ -78,6 +78,11 @@
 #   time, while all are Synced. Default: no upgrades.
 # @param package_name
 #   The package to which `package_ensure` applies. Default: `mariadb-server`.
+# @param kept_copies_directory
+#   An existing directory for the copy that is made before a full state transfer replaces rows that the cluster may
+#   lack. Default: the parent of the data directory.
+# @param replace_without_copy
+#   Whether such data is replaced although there is no room for the copy. Default: the member waits for an operator.
 # @param drain_timeout
 #   The number of seconds that clients get to finish before a planned stop of the database server. Default: 60.
 # @param drain_command
@@ -128,6 +133,8 @@ class galera::member (
   Optional[String[1]]                                        $drain_command          = undef,
   Optional[String[1]]                                        $undrain_command        = undef,
   Optional[String[1]]                                        $reboot_command         = undef,
+  Optional[Galera::Absolute_path]                            $kept_copies_directory  = undef,
+  Optional[Boolean]                                          $replace_without_copy   = undef,
   Optional[Variant[Pattern[/\A(\/|puppet:\/\/)/], Deferred]] $snapshot_source        = undef,
   Optional[Variant[Pattern[/\A\h{64}\z/], Deferred]]         $snapshot_sha256        = undef,
   Optional[Variant[String[1, 64], Deferred]]                 $snapshot_schema        = undef,
@@ -167,6 +174,8 @@ class galera::member (
     'drain_command'          => $drain_command,
     'undrain_command'        => $undrain_command,
     'reboot_command'         => $reboot_command,
+    'kept_copies_directory'  => $kept_copies_directory,
+    'replace_without_copy'   => $replace_without_copy,
   }.filter |$_, $value| { $value =~ NotUndef }
 
   $snapshot_parameters = $snapshot.lest || { {} } + {

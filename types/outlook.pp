@@ -10,6 +10,7 @@
 # `shared`: members, by certname, that were down when the cluster was started.
 # `full_reports`: the cluster accepts all fields of `Galera::Report`; an orchestrator of release 0.1.0 does not.
 # `orders`: planned work, by certname. `restore` and, by task, the other `jobs`: what operators have asked for.
+# `rebuilds`: members, by certname, that are to replace their data. `disputed`: those that wait for an operator after a vote.
 # `releases`: the release of MariaDB that each member last reported.
 type Galera::Outlook = Struct[{
   primaries              => Array[String[1]],
@@ -23,6 +24,8 @@ type Galera::Outlook = Struct[{
   Optional[orders]       => Hash[String[1], Galera::Order],
   Optional[jobs]         => Hash[String[1], Galera::Job],
   Optional[restore]      => Galera::Job,
+  Optional[rebuilds]     => Hash[String[1], Galera::Rebuild],
+  Optional[disputed]     => Array[String[1]],
   Optional[releases]     => Hash[String[1], String],
   obstacle               => Optional[Struct[{
     for  => String[1],

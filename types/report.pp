@@ -15,7 +15,8 @@
 # `own_seqno`: the position up to which its rows did not come from the other members; -1 after a full state transfer.
 # `invocation`: the systemd invocation of its server. `shared`: what the cluster has sent it about a start that it missed.
 # `has_own_rows`: whether the others may lack some of its rows. `needs_transfer`, `forced`, `restored`, `zero_seqno`,
-# `components`, `kept_copies`, `release`, `needs_upgrade`, `restore`: see `galera_observe`.
+# `components`, `kept_copies`, `verdict`, `rebuilt`, `release`, `needs_upgrade`, `restore`: see `galera_observe`.
+# `unkept`: why its data could not be kept aside at the last attempt to replace it, and for which `Galera::Rebuild`.
 # `order`: the id of the `Galera::Order` that it has done.
 type Galera::Report = Struct[{
   round                      => Optional[Integer],
@@ -53,6 +54,9 @@ type Galera::Report = Struct[{
   Optional[zero_seqno]       => Optional[Integer],
   Optional[components]       => Optional[Array[Galera::Component]],
   Optional[kept_copies]      => Optional[Array[String]],
+  Optional[verdict]          => Optional[String],
+  Optional[rebuilt]          => Optional[String],
+  Optional[unkept]           => Optional[Struct[{ cause => String, rebuild => Optional[String] }]],
   Optional[release]          => Optional[String],
   Optional[needs_upgrade]    => Optional[Boolean],
   Optional[order]            => Optional[String],

@@ -27,6 +27,7 @@ Puppet::Type.newtype(:galera_member) do
     | `started` | whether this resource started the service, or it was starting already |
     | `failed` | whether the start has failed |
     | `reason` | why it failed, as reported by mariadbd, or what the server is waiting for; else undef |
+    | `unkept` | why the data could not be kept aside, if that prevents the start; else undef |
     | `progress` | while not Synced: `unit_state`, `local_state`, `bytes` in the data directory; else undef |
     | `cluster_status`, `local_state`, `cluster_size`, `state_uuid` | of the running server; else undef |
 
@@ -119,8 +120,24 @@ Puppet::Type.newtype(:galera_member) do
 
   newparam(:full_transfer, boolean: true, parent: Puppet::Parameter::Boolean) do
     desc 'Whether a server that is started, or restarted, joins by a full state transfer, because it may have rows that
-      the others never got. The old data is first copied to `DATADIR.diverged-TIME`, if there is room.'
+      the others never got. The old data is first copied to `DATADIR.diverged-TIME`: see `keep`.'
     defaultto false
+  end
+
+  newparam(:keep) do
+    desc 'Whether data is copied before a full state transfer replaces it, if the cluster may lack some of its rows. With
+      `always` the resource fails if there is no room for that, and with `if_possible` it warns.'
+    newvalues(:always, :if_possible, :never)
+    defaultto :always
+  end
+
+  newparam(:keep_in) do
+    desc 'The directory for that copy. Default: the parent of the data directory.'
+    validate { |value| PuppetX::Galera::Parameters.check_absolute_path('keep_in', value) }
+  end
+
+  newparam(:rebuild) do
+    desc 'With `full_transfer`: the id of the rebuild, which `galera_observe` reports from then on.'
   end
 
   newparam(:members) do

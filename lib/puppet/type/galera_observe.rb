@@ -45,6 +45,8 @@ Puppet::Type.newtype(:galera_observe) do
     | `zero_seqno` | the seqno of a stopped server whose cluster ran with the zero state UUID; else undef |
     | `components` | the last Primary components that the server was in, as `galera-watch` recorded them: an array of `Galera::Component` |
     | `kept_copies` | the copies of the data directory that were made before a full state transfer or a restore |
+    | `verdict` | why Galera has rejected the data: `outvoted` by a majority, `tied`, or `unclear` without a known vote; else undef |
+    | `rebuilt` | the id of the last rebuild for which `galera_member` has cleared the data, or undef |
     | `restore` | the last restore that was prepared on this node, as a `Galera::Job_state`; else undef |
     | `release` | the version of MariaDB, such as `10.11.19`: of the server if it answers, else of the installed program |
     | `needs_upgrade` | whether the server answers, and has to run or finish `mariadb-upgrade` |

@@ -13,12 +13,19 @@ module PuppetX
     #   galera-needs-transfer  the data is complete, but may only join by a full state transfer; holds the reason
     #   galera-joining.log     a start without a grant has not become ready; holds the id of the component before it.
     #                          mariadb-backup spares files named *.log
+    #   .galera-intact-HOST    a folder: such a start has not begun to replace the data, since a transfer removes it
+    #   galera-rejected        Galera has found the data inconsistent; holds the Gate::Verdict once that is known
+    #   galera-unsaved         tables that do not replicate were too large to be saved at a start
     #
-    # docs/recovery.md lists the states. files/start-mariadbd and files/mark-datadir use the same rules.
+    # docs/recovery.md lists the states. The scripts in files/ use the same rules.
     class DataMarks
       READY = 'galera-ready'
       NEEDS_TRANSFER = 'galera-needs-transfer'
       JOINING = 'galera-joining.log'
+      INTACT = '.galera-intact-*'
+      REJECTED = 'galera-rejected'
+      UNSAVED = 'galera-unsaved'
+      VERDICTS = %w[outvoted tied unclear].freeze
       FORCED = /^bootstrap: *1$/.freeze
       VIEW_ID = /^view_id:.*\n/.freeze
       # mariadb-backup copies one of these back with the data.
@@ -62,6 +69,54 @@ module PuppetX
       # The state UUID stays until Galera itself requests the transfer. If no donor is found, the data still counts.
       def note_diverged
         write(NEEDS_TRANSFER, "diverged\n")
+        clear_rejection
+      end
+
+      # The data has lost its state UUID for a harmless reason.
+      def note_contained
+        write(NEEDS_TRANSFER, "contained\n")
+      end
+
+      # The server has given up its state UUID and left its component, and no transfer has touched the data since.
+      def suspect?
+        return true if exist?(REJECTED)
+
+        (exist?(READY) || intact?) && zero_uuid? && !exist?(Datadir::VIEW) && !exist?(NEEDS_TRANSFER) &&
+          !@datadir.transfer_files?
+      end
+
+      # Of suspect data. Before a server is ready, a failed start leaves the same traces as a rejection.
+      def rejected_in_service?
+        exist?(READY) || exist?(REJECTED)
+      end
+
+      def verdict
+        VERDICTS.find { |one| read(REJECTED) == "#{one}\n" }
+      end
+
+      def note_verdict(found)
+        write(REJECTED, "#{found}\n") unless found == verdict
+      end
+
+      def clear_rejection
+        [REJECTED, UNSAVED].each { |name| Durable.unlink(file(name)) }
+      end
+
+      def unsaved?
+        exist?(UNSAVED)
+      end
+
+      # Tables without any trace of a cluster, or of a snapshot
+      def foreign?
+        Dir.glob('{grastate.dat,galera-*}', base: @datadir.path).empty? && !@datadir.transfer_files? &&
+          Dir.glob('*/[^#]*.ibd', base: @datadir.path).grep_v(%r{\A(#|(mysql|sys|lost\+found)/)}).any?
+      end
+
+      # A full state transfer has begun to replace the data.
+      def overwritten?
+        return false if intact? || rejected_in_service?
+
+        @datadir.transfer_files? || (exist?(JOINING) && zero_uuid?)
       end
 
       # Before grastate.dat gets its UUID back, which would hide the interruption.
@@ -93,6 +148,10 @@ module PuppetX
 
       def accept_view
         write(READY, read(@datadir.view_name).to_s[VIEW_ID].to_s)
+      end
+
+      def intact?
+        Dir.glob(INTACT, base: @datadir.path).any?
       end
 
       def zero_uuid?

@@ -1,50 +1,73 @@
 # frozen_string_literal: true
 
+require 'etc'
 require 'fileutils'
+require_relative 'account'
+require_relative 'backup/bytes'
+require_relative 'backup/disk'
 require_relative 'command'
 require_relative 'datadir'
 require_relative 'durable'
+require_relative 'gate/external_files'
 
 module PuppetX
   module Galera
     # Copies of a data directory that were made before a full state transfer replaced it. They lie beside it, as
-    # `mysql.diverged-20261226T010203Z`, until an operator removes them.
+    # `mysql.diverged-20261226T010203Z`, until an operator removes them. That is a link if the copy is elsewhere.
     class KeptCopies
       # No copy was made, and the message says why.
       class NotKept < StandardError; end
 
       SUFFIX = '.diverged-'
+      # Of a copy that has only the tables that Galera does not replicate
+      PARTIAL = '-local-tables'
       UNFINISHED = 'unfinished'
-      # The share of the file system that stays free.
-      RESERVE = 0.1
+      # A member that is rejected again and again needs an operator, not more copies.
+      MOST = 3
       COPY_TIMEOUT = 24 * 3600
 
-      def initialize(datadir)
+      # +server+: its settings may put files elsewhere. +directory+: where copies go, if not beside the data.
+      def initialize(datadir, server: nil, directory: nil)
         @datadir = datadir
+        @server = server
+        @directory = directory
       end
 
       def paths
-        prefix = "#{File.basename(source)}#{SUFFIX}"
         names = Dir.children(parent).select { |name| name.start_with?(prefix) && !name.end_with?(UNFINISHED) }
-        names.sort.map { |name| File.join(parent, name) }
+        found = names.sort.map { |name| File.join(parent, name) }
+        found.select { |path| File.exist?(path) }.map { |path| File.realpath(path) }
       rescue Errno::ENOENT, Errno::ENOTDIR
         []
       end
 
+      # Raises NotKept unless another copy fits.
+      def check
+        whole = paths.reject { |path| path.end_with?(PARTIAL) }
+        raise NotKept, "there are #{whole.size} copies already, the oldest in #{whole.first}" if whole.size >= MOST
+
+        check_room(entries + external.values)
+      end
+
       # Returns the path of the new copy, which is on disk by then. No server may run meanwhile.
       def make
-        unfinished = "#{source}#{SUFFIX}#{UNFINISHED}"
-        FileUtils.rm_rf(unfinished)
-        check_room
-        copy_to(unfinished)
-        target = "#{source}#{SUFFIX}#{Time.now.utc.strftime('%Y%m%dT%H%M%SZ')}"
-        File.rename(unfinished, target)
-        Durable.sync_directory(parent)
-        target
-      rescue SystemCallError => e
-        raise NotKept, e.message
-      ensure
-        FileUtils.rm_rf(unfinished)
+        check
+        create do
+          run('cp', '--archive', '--reflink=auto', "--target-directory=#{unfinished}", '--', *entries)
+          hand_over
+          copy_external
+          publish('')
+        end
+      end
+
+      # Returns the path of a copy with the tables in +archive+, or nil if the data directory has the same.
+      def unpack(archive)
+        check_room([archive])
+        create do
+          hand_over
+          run(*as_owner, 'tar', '--extract', "--file=#{archive}", "--directory=#{unfinished}")
+          publish(PARTIAL) unless Dir.glob('*/*.{MYD,MAD,CSV,ARZ}', base: unfinished).all? { |name| unchanged?(name) }
+        end
       end
 
       private
@@ -58,32 +81,87 @@ module PuppetX
         File.dirname(source)
       end
 
-      def entries
-        (Dir.children(source) - [Datadir::GCACHE, 'lost+found']).map { |name| File.join(source, name) }
+      def place
+        @directory || parent
       end
 
-      def check_room
-        block, total, free = run('stat', '--file-system', '--format=%S %b %a', parent).split.map(&:to_i)
-        room = [(block * (free - (total * RESERVE))).floor, 0].max
-        needed = run('du', '--summarize', '--total', '--block-size=1', '--', *entries).lines.last.to_i
+      def prefix
+        "#{File.basename(source)}#{SUFFIX}"
+      end
+
+      def unfinished
+        File.join(place, "#{prefix}#{UNFINISHED}")
+      end
+
+      def entries
+        names = Dir.children(source).grep_v(/\A\.(snapshot|galera-)/) - [Datadir::GCACHE, 'lost+found']
+        names.map { |name| File.join(source, name) }
+      end
+
+      def external
+        Gate::ExternalFiles.of(source, @server)
+      end
+
+      # du fails for a file that a running server removes meanwhile, and still prints the total.
+      def check_room(files)
+        FileUtils.rm_rf(unfinished)
+        room = [Backup::Disk.room(place), 0].max
+        needed = Command.run('du', '--summarize', '--total', '--block-size=1', '--dereference-args', '--', *files,
+                             timeout: COPY_TIMEOUT).out.lines.last.to_i
         return if needed <= room
 
-        raise NotKept, "the copy needs #{needed >> 20} MiB, but #{parent} has room for #{room >> 20} MiB"
+        raise NotKept, "a copy needs #{Backup::Bytes.text(needed)}, and #{place} has room for " \
+                       "#{Backup::Bytes.text(room)}"
+      rescue Backup::Error => e
+        raise NotKept, e.message
       end
 
-      def copy_to(target)
-        Dir.mkdir(target, 0o700)
-        run('cp', '--archive', '--reflink=auto', "--target-directory=#{target}", '--', *entries)
+      def create
+        Dir.mkdir(unfinished, 0o700)
+        yield
+      rescue SystemCallError => e
+        raise NotKept, e.message
+      ensure
+        FileUtils.rm_rf(unfinished)
+      end
+
+      def hand_over
         owner = File.stat(source)
-        File.chown(owner.uid, owner.gid, target)
-        run('sync', '--file-system', target)
+        File.lchown(owner.uid, owner.gid, unfinished)
+      end
+
+      # Root must not follow the links of the server's account.
+      def as_owner
+        uid = File.stat(source).uid
+        uid == Process.euid ? [] : Account.command_as(Etc.getpwuid(uid).name)
+      end
+
+      # A linked schema comes first, so that nothing is written through its link.
+      def copy_external
+        external.sort.each do |name, path|
+          target = File.join(unfinished, name)
+          run(*as_owner, 'rm', '-f', '--', target, target.sub(/\.ibd\z/, '.isl'))
+          run(*as_owner, 'cp', '--recursive', '--dereference', '--reflink=auto', '--', path, target)
+        end
+      end
+
+      def unchanged?(name)
+        Command.run(*as_owner, 'cmp', '-s', File.join(unfinished, name), File.join(source, name)).ok?
+      end
+
+      def publish(suffix)
+        name = "#{prefix}#{Time.now.utc.strftime('%Y%m%dT%H%M%SZ')}#{suffix}"
+        target = File.join(place, name)
+        run('sync', '--file-system', unfinished)
+        File.symlink(target, File.join(parent, name)) unless File.identical?(place, parent)
+        File.rename(unfinished, target)
+        [place, parent].each { |folder| Durable.sync_directory(folder) }
+        target
       end
 
       def run(*command)
         result = Command.run(*command, timeout: COPY_TIMEOUT)
-        raise NotKept, result.complaint unless result.ok?
-
-        result.out
+        raise NotKept, result.complaint.lines.first.strip unless result.ok?
       end
     end
   end

@@ -22,6 +22,7 @@ module PuppetX
     #   checked-settings  JSON: the settings with which mariadbd was last found fit to start
     #   installed-version JSON: the version of mariadbd, and how to recognise its file
     #   new-history       JSON: the state UUID in the data directory was given up, for a grant that makes a new one
+    #   rebuilt           JSON: the id of the last rebuild for which the data was cleared
     #
     # and, until the next boot, in the run directory:
     #
@@ -178,6 +179,14 @@ module PuppetX
 
       def new_history=(about)
         about ? write_json('new-history', about) : Durable.unlink(File.join(path, 'new-history'))
+      end
+
+      def rebuilt
+        read_json('rebuilt')&.fetch('id', nil)
+      end
+
+      def rebuilt=(id)
+        id ? write_json('rebuilt', { 'id' => id }) : Durable.unlink(File.join(path, 'rebuilt'))
       end
 
       # The same as long as this state directory lives; made when it is first asked for.

@@ -8,6 +8,7 @@ require_relative 'data_marks'
 require_relative 'datadir'
 require_relative 'installed_version'
 require_relative 'drain/marker'
+require_relative 'gate/verdict'
 require_relative 'kept_copies'
 require_relative 'member_state'
 require_relative 'restore/workspace'
@@ -65,8 +66,15 @@ module PuppetX
         { 'components' => Components.new.of(facts['state_uuid'], up_to: (facts['seqno'] if stopped)),
           'kept_copies' => kept_copies, 'drained' => Drain::Marker.new(@state).exist?,
           'needs_transfer' => stopped && @marks.needs_transfer?, 'restored' => stopped && @marks.restored?,
-          'forced' => cut_off && @marks.forced?,
+          'forced' => cut_off && @marks.forced?, 'verdict' => verdict(stopped, facts), 'rebuilt' => @state.rebuilt,
           'restore' => Background::JobRecord.new('restore', @state).summary }
+      end
+
+      # A new history, and a cluster that ran with the zero UUID, leave the same traces as a rejection.
+      def verdict(stopped, facts)
+        return if @state.new_history || facts['zero_seqno'] || !(stopped || facts['cluster_status'] == 'Disconnected')
+
+        Gate::Verdict.new(@datadir, @unit, @server).find
       end
 
       def kept_copies
@@ -141,6 +149,7 @@ module PuppetX
 
         state = @datadir.grastate
         return false if @state.new_history || @marks.interrupted_ddl?
+        return true if @marks.suspect?
 
         !state.nil? && state['uuid'] == Datadir::NULL_UUID && user_data && (snapshot.nil? || !@datadir.incarnation.nil?)
       end

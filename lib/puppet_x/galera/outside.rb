@@ -19,13 +19,18 @@ module PuppetX
         Durable.write_once(@file, "#{Time.now.utc}\n")
       end
 
+      # The data has passed the gate for a rebuild.
+      def clear
+        Durable.unlink(@file)
+      end
+
       # Why no server starts on it, and what to do; nil where it never ran outside.
       def reason
         return unless File.exist?(@file)
 
         'its server ran without Galera and may have accepted writes that no other member has: save the data that you ' \
           "need, move #{@datadir.path} away, create an empty one ('mariadb-install-db --user=mysql'), and run " \
-          "'puppet agent -t'"
+          "'puppet agent -t'; or run 'puppet galera rebuild', which keeps a copy"
       end
     end
   end

@@ -52,8 +52,10 @@ module PuppetX
         end
       end
 
-      # Make it before the start: what the error log says from then on is of this start.
-      def initialize(unit:, server:)
+      # Make it before the start: what the error log says from then on is of this start. The block runs when only the
+      # donor has failed, before systemd starts the server again.
+      def initialize(unit:, server:, &before_retry)
+        @before_retry = before_retry
         @unit = unit
         @server = server
         path = server.error_log
@@ -129,6 +131,7 @@ module PuppetX
         return false if @forgiven || look.sub_state != 'auto-restart' || !why.match?(NOTHING_SENT)
 
         Puppet.notice("#{@unit.name}: the donor sent no state transfer; systemd will restart the server")
+        @before_retry&.call
         @forgiven = look.invocation
         @restarts += 1
         @log&.mark

@@ -12,7 +12,7 @@ RSpec.describe 'mark-datadir' do
       @directory = directory
       FileUtils.chmod(0o755, directory)
       FileUtils.mkdir(path('data'))
-      FileUtils.cp(File.expand_path('../../../files/mark-datadir', __dir__), directory, preserve: true)
+      FileUtils.cp(Dir[File.expand_path('../../../files/{mark,guard}-datadir', __dir__)], directory, preserve: true)
       IO.popen('cat', 'w', chdir: path('data')) do |server|
         @pid = server.pid.to_s
         example.run

@@ -65,7 +65,7 @@ RSpec.describe 'The type galera_member' do
     let(:uuid) { 'e3c2ec68-e68e-11f1-bda3-a7f5841afcbc' }
     let(:datadir) { PuppetX::Galera::Datadir.new(directory) }
     let(:marks) { PuppetX::Galera::DataMarks.new(datadir) }
-    let(:copies) { instance_double(PuppetX::Galera::KeptCopies, make: '/data.diverged-1') }
+    let(:copies) { instance_double(PuppetX::Galera::KeptCopies, make: '/data.diverged-1', check: nil) }
     let(:components) { instance_double(PuppetX::Galera::Components, forget: true) }
     let(:starts) { [] }
 
@@ -73,6 +73,8 @@ RSpec.describe 'The type galera_member' do
       File.write(File.join(directory, 'grastate.dat'), "uuid: #{uuid}\nseqno: 112\nsafe_to_bootstrap: 0\n")
       File.write(File.join(directory, 'galera-last-view'), "view_id: 3 a 5\nbootstrap: 1\nmember: a 0\n")
       File.write(File.join(directory, 'galera-ready'), '')
+      FileUtils.mkdir(File.join(directory, 'shop'))
+      File.write(File.join(directory, 'shop/orders.ibd'), 'rows')
       allow(PuppetX::Galera::KeptCopies).to receive(:new).and_return(copies)
       allow(PuppetX::Galera::Components).to receive(:new).and_return(components)
       allow(unit).to receive(:stop) { allow(unit).to receive(:look).and_return(look('inactive')) }
@@ -107,12 +109,45 @@ RSpec.describe 'The type galera_member' do
       expect(copies).to have_received(:make).once
     end
 
-    it 'joins without a copy where there is no room, and warns' do
-      allow(copies).to receive(:make).and_raise(PuppetX::Galera::KeptCopies::NotKept, 'no room')
-      allow(Puppet).to receive(:warning)
-      expect(Puppet).to receive(:warning).with(/its old data is not kept: no room/)
-      apply(resource(:galera_member, full_transfer: true))
-      expect(starts.length).to eq(1)
+    context 'without room for a copy' do
+      before do
+        %i[check make].each do |step|
+          allow(copies).to receive(step).and_raise(PuppetX::Galera::KeptCopies::NotKept, 'no room')
+        end
+        state.release
+      end
+
+      it 'S31: is not started, and stays held' do
+        made = resource(:galera_member, full_transfer: true)
+        expect(apply(made).failed).to be true
+        expect([starts, state.held?, marks.needs_transfer?]).to eq([[], true, false])
+        expect(made.plan_data).to include('unkept' => 'no room', 'started' => false)
+      end
+
+      it 'is not stopped' do
+        allow(unit).to receive(:look).and_return(look('active', running: true))
+        allow(server).to receive(:status).and_return(synced.dup.tap { |status| status.with_data = 2 })
+        expect(apply(resource(:galera_member, restart: true, full_transfer: true)).failed).to be true
+        expect(unit).not_to have_received(:stop)
+      end
+
+      it 'joins with a warning if a parameter allows that' do
+        allow(Puppet).to receive(:warning)
+        expect(Puppet).to receive(:warning).with(/it is not kept.*: no room/)
+        apply(resource(:galera_member, full_transfer: true, keep: 'if_possible'))
+        expect(starts.length).to eq(1)
+      end
+
+      it 'joins if an operator has given the data up, and records the rebuild' do
+        apply(resource(:galera_member, full_transfer: true, keep: 'never', rebuild: '0.7'))
+        expect([starts.length, state.rebuilt]).to eq([1, '0.7'])
+      end
+    end
+
+    it 'S31: copies data that Galera has rejected, although the plan asks for nothing' do
+      datadir.forget_history
+      apply(resource(:galera_member))
+      expect(copies).to have_received(:make).once
     end
 
     it 'keeps its position unless the plan requests a full transfer' do

@@ -125,6 +125,8 @@ Puppet::Type.type(:galera_bootstrap).provide(:mariadb) do
   def prepare_data
     marks.note_interrupted_ddl
     marks.clear_forced
+    marks.clear_rejection
+    state.rebuilt = nil if marks.diverged? # the transfer has not happened
     begin_new_history if resource.new_history?
     @beginning = PuppetX::Galera::Snapshot::Beginning.new(datadir: datadir, state: state).digest
     datadir.allow_bootstrap(resource[:state_uuid])

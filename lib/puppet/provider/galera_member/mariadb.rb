@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../../../puppet_x/galera/gate/clearance'
 require_relative '../../../puppet_x/galera/machine'
 require_relative '../../../puppet_x/galera/outside'
 require_relative '../../../puppet_x/galera/reach'
@@ -31,6 +32,8 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
     prepare if @started
     start
     report_failure if @outcome.failed && !nobody_reached?
+  rescue PuppetX::Galera::KeptCopies::NotKept => e
+    refuse_replacement(e.message)
   end
 
   def summary
@@ -44,7 +47,7 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
     synced unless @outcome
     status = @outcome.status
     { 'synced' => status.synced?, 'started' => @started == true, 'failed' => @outcome.failed,
-      'reason' => @outcome.reason || (waiting unless status.synced?),
+      'reason' => @outcome.reason || (waiting unless status.synced?), 'unkept' => @unkept,
       'progress' => (progress unless status.synced?), 'cluster_status' => status.cluster_status,
       'local_state' => status.local_state, 'cluster_size' => status.cluster_size, 'state_uuid' => status.state_uuid }
   end
@@ -68,9 +71,9 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
 
   # Refuses if its data is not the cluster's, or if its settings would put it in another cluster, or in none.
   def refuse_start
-    @outcome.reason = PuppetX::Galera::Outside.new(datadir).reason || contradiction ||
+    @outcome.reason = (PuppetX::Galera::Outside.new(datadir).reason unless resource[:rebuild]) || contradiction ||
                       PuppetX::Galera::SstMethod.obstacle(resource[:config_file])
-    return unless @outcome.reason
+    return clearance.check unless @outcome.reason
 
     @outcome.failed = true
     how = @outcome.status.synced? ? 'was not restarted and keeps running with its old settings' : 'was not started'
@@ -99,31 +102,49 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
     state.new_history = nil
     enter_history if resource[:history] && resource[:beginning]
     datadir.forget_cache if @outcome.status.disconnected?
-    require_full_transfer if resource.full_transfer?
+    pass_gate
     marks.clear_forced
     Kernel.sleep(resource[:delay])
   end
 
   def start
     state.release
-    watch = PuppetX::Galera::StartWatch.new(unit: unit, server: server)
+    watch = PuppetX::Galera::StartWatch.new(unit: unit, server: server) { marks.note_contained if marks.suspect? }
     unit.start if @started
     @outcome = watch.wait(resource[:watch], before: unit.look)
   end
 
-  # Nothing is replaced before Galera has found a donor: until then the data may be what the cluster needs.
-  def require_full_transfer
-    keep_copy unless marks.diverged? || datadir.transfer_files?
-    datadir.forget_seqno
-    marks.note_diverged
-    PuppetX::Galera::Components.new.forget
+  def clearance
+    copies = PuppetX::Galera::KeptCopies.new(datadir, server: server, directory: resource[:keep_in])
+    PuppetX::Galera::Gate::Clearance.new(datadir, verdict: PuppetX::Galera::Gate::Verdict.new(datadir, unit, server),
+                                                  copies: copies, replace: resource.full_transfer?,
+                                                  keep: resource[:keep])
   end
 
-  def keep_copy
-    what = "#{resource.ref}: this member may have rows that the others lack, so it joins by a full state transfer"
-    Puppet.notice("#{what}; its old data is kept in #{PuppetX::Galera::KeptCopies.new(datadir).make}")
-  rescue PuppetX::Galera::KeptCopies::NotKept => e
-    Puppet.warning("#{what}; its old data is not kept: #{e.message}")
+  def pass_gate
+    gate = clearance
+    hold if gate.needed?
+    gate.grant
+    return unless resource[:rebuild]
+
+    PuppetX::Galera::Outside.new(datadir).clear
+    state.rebuilt = resource[:rebuild]
+  end
+
+  # systemd may be about to start a failed server again.
+  def hold
+    state.hold
+    unit.stop(patience: 0) if unit.look.starting?
+  end
+
+  def refuse_replacement(cause)
+    hold unless unit.look.running?
+    @started = false
+    @unkept = cause
+    @outcome.failed = true
+    @outcome.reason = "its data must be kept aside before it is replaced, but #{cause}"
+    raise Puppet::Error, "#{unit.name} does not join: #{@outcome.reason}. Make room, set 'kept_copies_directory', or " \
+                         "give the data up with 'puppet galera rebuild CLUSTER MEMBER --discard'"
   end
 
   # Where the data is still that with which the cluster began, the others need to send only what came later. While it is

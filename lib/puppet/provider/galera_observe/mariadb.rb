@@ -2,6 +2,7 @@
 
 require_relative '../../../puppet_x/galera/binlog_sync'
 require_relative '../../../puppet_x/galera/emergency/record'
+require_relative '../../../puppet_x/galera/gate/local_tables'
 require_relative '../../../puppet_x/galera/machine'
 require_relative '../../../puppet_x/galera/next_datadir'
 require_relative '../../../puppet_x/galera/places'
@@ -17,8 +18,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
   desc 'MariaDB run by systemd, on Linux.'
 
   def plan_data
-    PuppetX::Galera::Restore::Swap.new(state).finish unless resource.noop?
-    seen = PuppetX::Galera::Observation.new(unit: unit, datadir: datadir, state: state, server: server).to_h
+    seen = observe
     note_synced(seen) if seen.values_at('cluster_status', 'local_state') == %w[Primary Synced]
     seen['held'] = false if in_service?(seen) && state.release
     ended = end_of_server(seen)
@@ -48,6 +48,23 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
   end
 
   private
+
+  def observe
+    unless resource.noop?
+      PuppetX::Galera::Restore::Swap.new(state).finish
+      PuppetX::Galera::Gate::LocalTables.keep(datadir)
+    end
+    seen = PuppetX::Galera::Observation.new(unit: unit, datadir: datadir, state: state, server: server).to_h
+    record(seen['verdict']) if seen['verdict'] && !resource.noop?
+    seen
+  end
+
+  # A full disk is a common cause of a vote, and must not keep the member from reporting.
+  def record(verdict)
+    marks.note_verdict(verdict)
+  rescue SystemCallError => e
+    Puppet.warning("#{resource.ref}: cannot record that Galera has rejected the data: #{e.message}")
+  end
 
   def emergency
     record = PuppetX::Galera::Emergency::Record.new(state)

@@ -93,7 +93,7 @@ module PuppetX
         end
 
         def join(attributes, watch:, &block)
-          apply(:galera_member, **places, **attributes.transform_keys(&:to_sym), watch: watch, &block)
+          apply(:galera_member, **places, **attributes.transform_keys(&:to_sym), watch: watch, **keeping, &block)
         end
 
         def take_clients
@@ -108,6 +108,11 @@ module PuppetX
           found = @stored.variable('here') || {}
           { service: @stored.variable('service_name'), datadir: found['datadir'] || @stored.variable('datadir'),
             config_file: found['config_file'] || @stored.variable('config_file') }
+        end
+
+        def keeping
+          { keep: (:if_possible if @stored.variable('replace_without_copy')),
+            keep_in: @stored.variable('kept_copies_directory') }
         end
 
         # Returns what a plan would get as `data`.

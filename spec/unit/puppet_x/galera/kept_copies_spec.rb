@@ -39,7 +39,7 @@ RSpec.describe PuppetX::Galera::KeptCopies do
     let(:free_blocks) { 100 }
 
     it 'makes no copy' do
-      expect { copies.make }.to raise_error(described_class::NotKept, /has room for 0 MiB/)
+      expect { copies.make }.to raise_error(described_class::NotKept, /has room for 0.0 kB/)
       expect(copies.paths).to eq([])
     end
   end
