@@ -8,7 +8,7 @@ RSpec.describe Lab::CommandLine, 'exit codes' do
   successes = [
     %w[up], %w[up --members 5 --no-module --platform debian13], %w[run all], %w[run db1 -- --noop], %w[status],
     %w[status --json], %w[verify], %w[cut db1], %w[boot all], %w[unplug db1], %w[plug db1], %w[module some.tar.gz],
-    %w[off all], %w[fresh], %w[roots], %w[roots debian12], %w[down], %w[down --roots]
+    %w[off all], %w[blackout], %w[fresh], %w[roots], %w[roots debian12], %w[down], %w[down --roots]
   ]
   # Each with the method of the cluster that fails.
   failures = {
@@ -23,6 +23,7 @@ RSpec.describe Lab::CommandLine, 'exit codes' do
     allow(Lab::Release).to receive_messages(find: nil, new: nil)
     allow(Lab::Roots).to receive_messages(provide: { 'debian12' => '/roots/debian12' }, remove_all: 1)
     allow(Lab::Machine).to receive(:cut).and_return(1)
+    allow(Lab::Blackout).to receive(:new).and_return(instance_double(Lab::Blackout, call: 1))
     allow(Lab::Network).to receive_messages(unplug: 1, plug: 1)
     allow(Lab::ClusterTable).to receive(:new).and_return(table)
   end

@@ -2,6 +2,7 @@
 
 require 'json'
 require 'optparse'
+require_relative 'blackout'
 
 module Lab
   # The command line of lab/lab.
@@ -29,6 +30,8 @@ module Lab
       'exec' => ['MACHINE -- COMMAND...', 'run a command on a machine', "Exits with the command's own exit code."],
       'cut' => ['MACHINE|all', 'power cut: its processes are gone, and so is what they had not synced',
                 'All machines that are named lose power at one moment.'],
+      'blackout' => ['', 'cut the power of all members during writes, and watch the cluster come back',
+                     'Exits 0 only if it comes back by itself with every acknowledged row.'],
       'off' => ['MACHINE|all', 'switch off in order: the database server stops, and the disk keeps everything', nil],
       'boot' => ['MACHINE|all', 'boot a machine that is off', nil],
       'unplug' => ['MACHINE', 'pull its network cable', nil],
@@ -110,7 +113,7 @@ module Lab
       AgentRun.brief = argv.shift if argv.first == '--brief'
       machines = @cluster.select(argv.shift || raise(UsageError, 'run which machine? Name one, or say: all'))
       argv.shift if argv.first == '--'
-      outcomes = @cluster.run(machines, *argv)
+      outcomes = @cluster.run(machines, *AgentRun::BESIDE_WATCHER, *argv)
       puts '', AgentRun.table(outcomes)
       @well = outcomes.all?(&:ok?)
     end
@@ -144,6 +147,11 @@ module Lab
 
     def command_cut(argv)
       Machine.cut(some_machines(argv))
+    end
+
+    def command_blackout(argv)
+      parse(argv)
+      Blackout.new(@cluster.select('all')).call
     end
 
     def command_off(argv)

@@ -9,6 +9,12 @@ module Lab
   class Environment
     SNAPSHOT = 'site-modules/shop/files/shop.sql'
     SNAPSHOT_ROWS = { 'products' => 5, 'orders' => 2 }.freeze
+    MANUAL_RUNS = { 'galera::watcher::agent_runs' => false }.freeze
+
+    class << self
+      # Whether watchers start no agent runs, in every environment that is written from now on.
+      attr_accessor :manual_runs
+    end
 
     def initialize(machine)
       @machine = machine
@@ -26,7 +32,7 @@ module Lab
         source = File.join(self.class.source_dir, file)
         @machine.write(path(file), File.binread(source)) if File.file?(source)
       end
-      write_data('common.yaml', defaults.merge(values))
+      write_data('common.yaml', defaults.merge(self.class.manual_runs ? MANUAL_RUNS : {}, values))
     end
 
     # Values for one machine alone, over the common ones; none takes them away again.
@@ -72,7 +78,6 @@ module Lab
       digest = Digest::SHA256.file(File.join(self.class.source_dir, SNAPSHOT)).hexdigest
       { 'cluster' => Settings::CLUSTER, 'declared_cluster' => Settings::CLUSTER, 'cluster_size' => 3,
         'member_kind' => 'galera::host', 'member_parameters' => {},
-        'galera::watcher::agent_runs' => false, # a scenario says when an agent runs
         'snapshot' => { 'source' => 'puppet:///modules/shop/shop.sql', 'sha256' => digest } }
     end
 

@@ -32,6 +32,7 @@ module Lab
 
     # New disks with MariaDB installed and stopped: where both begin.
     def prepared
+      Environment.manual_runs = true # only the runs that are timed
       @cluster.fresh(count: @members)
       formation = HandFormation.new(@cluster.members)
       formation.prepare

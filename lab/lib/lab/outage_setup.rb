@@ -38,8 +38,7 @@ module Lab
     def declare(environment, wait: nil)
       parameters = { 'wait' => wait, 'wsrep_sst_method' => transfer_method,
                      'override_options' => (BINARY_LOGS if binary_logs) }.compact
-      environment.write('cluster_size' => names.length, 'galera::watcher::agent_runs' => true,
-                        'member_parameters' => parameters)
+      environment.write('cluster_size' => names.length, 'member_parameters' => parameters)
       environment.write_node(Settings.certname(arbitrator), 'arbitrator' => true) if arbitrator
     end
 

@@ -34,7 +34,7 @@ module Lab
     private
 
     def measure
-      fresh_cluster(WATCHED.merge(values))
+      fresh_cluster(values)
       expect_ok run_together
       expect_whole
       offer_newer_package if @work.include?('upgrade')

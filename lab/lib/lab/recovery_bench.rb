@@ -25,7 +25,7 @@ module Lab
 
     # Prints the table; returns the exit code, which says whether both came back each time, not whether the goal is met.
     def call
-      @clusters = TwoClusters.new
+      @clusters = TwoClusters.new(Environment::MANUAL_RUNS)
       results = (1..@rounds).map do |round|
         Shell.say "round #{round} of #{@rounds}"
         { hand: by_hand, agents: by_agents, plain: plain_run }

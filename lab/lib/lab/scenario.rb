@@ -12,7 +12,7 @@ module Lab
     # What mariadbd says when it was started with --wsrep-new-cluster, and only then.
     BOOTSTRAP_LINE = 'WSREP: Connecting with bootstrap option: 1'
     MEMBERS = 3
-    # The module's default: watchers start agent runs.
+    # The module's default. Among the values of `change`, it ends `manual_runs`.
     WATCHED = { 'galera::watcher::agent_runs' => true }.freeze
 
     class << self
@@ -55,6 +55,7 @@ module Lab
       FileUtils.rm_rf(log_dir)
       FileUtils.mkdir_p(log_dir)
       Machine.quick_puppet = true
+      Environment.manual_runs = false
       instance_exec(&@body)
       nil
     rescue Failed, Error => e
@@ -121,17 +122,22 @@ module Lab
       expect complaint.nil?, "the status is not true: #{complaint}"
     end
 
-    # What members run with from now on. Nobody goes on with them who wants the usual. Once watchers start runs,
-    # they do so for the rest of the scenario.
+    # Watchers start no agent runs. It is the first line of a scenario that is about certain runs or their order.
+    def manual_runs
+      Environment.manual_runs = true
+    end
+
+    # What members run with from now on. Nobody goes on with them who wants the usual.
     def change(values)
-      @watched ||= values >= WATCHED
-      self.class.runs_with = @watched ? WATCHED.merge(values) : values
-      declare(values)
+      Environment.manual_runs = false if values >= WATCHED
+      own = values.reject { |key, _| WATCHED.key?(key) }
+      self.class.runs_with = Environment.manual_runs ? Environment::MANUAL_RUNS.merge(own) : own
+      declare(own)
     end
 
     # What site.pp looks up; the rest is as usual.
     def declare(values = {})
-      server.environment.write({ 'cluster_size' => size }.merge(@watched ? WATCHED : {}, values))
+      server.environment.write({ 'cluster_size' => size }.merge(values))
     end
 
     # A whole cluster that runs with these values: the one that is there, a saved one, or a new one, which is saved.
@@ -140,22 +146,20 @@ module Lab
       running = running_values
       change(values)
       saved = SavedCluster.new(cluster, Settings.member_names(size))
-      if running != values
-        saved.exist? ? saved.restore { declare(values) } : form_and_save(saved, values, fresh: running != {})
+      if running != self.class.runs_with
+        usual = running && running <= Environment::MANUAL_RUNS
+        saved.exist? ? saved.restore { change(values) } : form_and_save(saved, values, fresh: !usual)
       end
       self.class.spoilt = false
       @bootstraps = self.class.bootstraps(cluster.members) # its birth, and what other scenarios made of it
     end
 
-    # Those of the cluster that is there; nil if it is not whole, or not as wanted. Of one that an earlier command left,
-    # only the usual ones are recognised.
+    # Those of the cluster that is there; nil if it is not whole, or not as wanted. An earlier command leaves the usual
+    # ones, or marks its cluster as spoilt.
     def running_values
       return unless as_wanted? && ClusterTable.new(cluster).complaints.empty?
-      return self.class.runs_with if self.class.runs_with
 
-      before = server.environment.digest
-      declare
-      {} if server.environment.digest == before
+      self.class.runs_with || {}
     end
 
     # Without `fresh`, the running cluster gets the values, and is not saved.
@@ -165,7 +169,7 @@ module Lab
       else
         @bootstraps = self.class.bootstraps(cluster.members)
       end
-      expect_ok run_together
+      expect_ok keep(cluster.run(cluster.members, *AgentRun::BESIDE_WATCHER))
       expect_whole
       saved.save if fresh
     end
@@ -191,7 +195,7 @@ module Lab
     end
 
     def lock_arguments
-      @watched ? AgentRun::BESIDE_WATCHER : []
+      Environment.manual_runs ? [] : AgentRun::BESIDE_WATCHER
     end
 
     def keep(outcomes)

@@ -30,7 +30,7 @@ module Lab
       keep_ledger(&block)
     end
 
-    # The same with the module's default: watchers start agent runs.
+    # The same, and it ends `manual_runs`.
     def with_watchers(&block)
       formed_cluster(WATCHED)
       keep_ledger(&block)
@@ -157,7 +157,7 @@ module Lab
       declare('member_parameters' => { 'wait' => SHORT_WAIT })
       note "puppet agent -t on #{names(machines)}, in vain"
       before = self.class.bootstraps(machines)
-      runs = keep(cluster.run(machines))
+      runs = run_on(machines)
       expect_ok(runs.reject { |run| run.name == broken&.name })
       count = self.class.bootstraps(machines) - before
       expect count.zero?, "#{count} of #{names(machines)} bootstrapped, though not all were heard"

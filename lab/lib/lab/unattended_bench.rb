@@ -38,7 +38,7 @@ module Lab
 
     # Prints the table; returns the exit code, which says whether all came back, not whether the goal is met.
     def call
-      @clusters = TwoClusters.new('galera::watcher::agent_runs' => true, **@profile)
+      @clusters = TwoClusters.new(@profile)
       start_daemons if @daemon
       results = @outages.to_h do |outage|
         [outage, (1..@rounds).map do |round|

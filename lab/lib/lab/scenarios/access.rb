@@ -42,6 +42,7 @@ module Lab
 end
 
 Lab::Scenario.define 'stolen-certificate', 'who has but a certificate of the CA gets 403, and the audit a line' do
+  manual_runs
   formed_cluster
   stolen = Lab::StolenCertificate.new(server.machine, member(3), "web#{Time.now.to_i}.#{Lab::Settings::DOMAIN}")
   stolen.steal

@@ -43,6 +43,7 @@ end
 
 Lab::Scenario.define 'excluded-name-unresolved',
                      'an excluded member runs, and the others cannot resolve its name: they start no second cluster' do
+  manual_runs
   fresh_cluster('member_parameters' => Lab::Scenario::BY_NAME)
   expect_ok run_together
   expect_whole
@@ -76,6 +77,7 @@ end
 
 Lab::Scenario.define 'standalone-data',
                      'a server with a table in the schema `test`, or in `mysql`, does not join, and keeps it' do
+  manual_runs
   formed_cluster
   cluster.renew([member(2).name], installed: true)
   @bootstraps = self.class.bootstraps(cluster.members) # without those that the lost disk told of
@@ -102,6 +104,7 @@ end
 
 Lab::Scenario.define 'ipv6',
                      'members at IPv6 addresses form a cluster, get all data from each other, and recover' do
+  manual_runs
   fresh_cluster('more_packages' => %w[mariadb-backup])
   cluster.members.each do |machine|
     Lab::Network.give_ipv6(machine.name)
@@ -130,6 +133,7 @@ end
 
 Lab::Scenario.define 'addresses-changed',
                      'members are declared by their names from now on: the others hear of it, and none is missed' do
+  manual_runs
   with_ledger do |ledger|
     ledger.wait_for_rows(Lab::Scenario::ROWS)
     change('member_parameters' => Lab::Scenario::BY_NAME)

@@ -18,6 +18,7 @@ module Lab
 end
 
 Lab::Scenario.define 'adoption', 'a cluster made by hand is taken over, nothing restarts; an outage of it ends well' do
+  manual_runs
   fresh_cluster
   cluster_by_hand
   @bootstraps = self.class.bootstraps(cluster.members)
@@ -32,6 +33,7 @@ Lab::Scenario.define 'adoption', 'a cluster made by hand is taken over, nothing 
 end
 
 Lab::Scenario.define 'adoption-reboot', 'a member of a cluster that was taken over is rebooted: it is back by itself' do
+  manual_runs
   fresh_cluster
   cluster_by_hand
   @bootstraps = self.class.bootstraps(cluster.members)

@@ -23,6 +23,7 @@ end
 
 Lab::Scenario.define 'arbitrator',
                      'two members and an arbitrator: one may go; an outage ends without the arbitrator, or beside it' do
+  manual_runs
   fresh_cluster
   server.environment.write_node(member(3).certname, 'arbitrator' => true)
   data = [member(1), member(2)]

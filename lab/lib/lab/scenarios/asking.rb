@@ -48,6 +48,7 @@ module Lab
 end
 
 Lab::Scenario.define 'client-settings', "settings for root's own sessions change nothing in a run" do
+  manual_runs
   formed_cluster
   write_option_files(Lab::Scenario::SESSION_SETTINGS)
   begin
@@ -60,6 +61,7 @@ Lab::Scenario.define 'client-settings', "settings for root's own sessions change
 end
 
 Lab::Scenario.define 'root-password-unknown', 'a run that may not ask the server says so at once, and how to mend it' do
+  manual_runs
   formed_cluster
   expect_ok run_together # an earlier scenario may have left messages for the members
   with_root_password do
@@ -76,6 +78,7 @@ Lab::Scenario.define 'root-password-unknown', 'a run that may not ask the server
 end
 
 Lab::Scenario.define 'reason-in-the-log-file', 'a start fails, and only the log file says why: the run quotes it' do
+  manual_runs
   formed_cluster
   machine = member(3)
   stop_database(machine)

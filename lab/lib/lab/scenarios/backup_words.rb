@@ -17,14 +17,14 @@ module Lab
     # unless `timers` is true.
     def backup_values(parameters = {}, timers: false)
       backup = { 'key' => BACKUP_KEY, 'repository' => Settings::REPOSITORY }.merge(parameters)
-      WATCHED.merge('backups' => { BACKUP => backup }, 'backup_timers' => timers)
+      { 'backups' => { BACKUP => backup }, 'backup_timers' => timers }
     end
 
     # A whole cluster with watchers, whose members have a galera::backup with these parameters, and an empty repository.
     # Its data records that repository afterwards, so no other scenario can reuse it.
     def cluster_with_backups(parameters = {}, timers: false)
       self.class.spoilt = true unless cluster.members.all? { |machine| repository_mounted?(machine) }
-      formed_cluster(WATCHED)
+      formed_cluster
       empty_repository
       change(backup_values(parameters, timers: timers))
       self.class.spoilt = true

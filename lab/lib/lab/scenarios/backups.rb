@@ -197,9 +197,9 @@ Lab::Scenario.define 'backup-power-cuts', 'a power cut at each phase of a backup
 end
 
 Lab::Scenario.define 'backup-own-disks', 'the default folder is not shared: one member has all backups, and it shows' do
-  formed_cluster(Lab::Scenario::WATCHED)
+  formed_cluster
   cluster.members.each { |machine| machine.write('/etc/backup.key', "#{Lab::Scenario::BACKUP_KEY}\n", mode: 0o600) }
-  change(Lab::Scenario::WATCHED.merge('backups' => { 'nightly' => { 'key' => '/etc/backup.key', 'verify' => false } }))
+  change('backups' => { 'nightly' => { 'key' => '/etc/backup.key', 'verify' => false } })
   expect_ok run_together
   self.class.spoilt = true
   start_backup_units

@@ -69,6 +69,7 @@ module Lab
 end
 
 Lab::Scenario.define 'orchestrator-down-for-a-member', 'a member of a cluster gets a warning, and its run ends well' do
+  manual_runs
   formed_cluster
   begin
     server.stop_orchestrator
@@ -84,6 +85,7 @@ Lab::Scenario.define 'orchestrator-down-for-a-member', 'a member of a cluster ge
 end
 
 Lab::Scenario.define 'orchestrator-down-for-a-stranger', 'who is not yet in fails its host resource, then completes' do
+  manual_runs
   fresh_cluster('member_parameters' => { 'wait' => 10 })
   begin
     server.stop_orchestrator
@@ -97,11 +99,13 @@ Lab::Scenario.define 'orchestrator-down-for-a-stranger', 'who is not yet in fail
 end
 
 Lab::Scenario.define 'unknown-cluster', 'who is of an undeclared cluster says which ones are declared' do
+  manual_runs
   fresh_cluster('cluster' => 'cluster_that_nobody_declared', 'member_parameters' => { 'wait' => 10 })
   expect_only_host_failed run_agent(member(1)), saying: /cluster_that_nobody_declared.*#{Lab::Settings::CLUSTER}/
 end
 
 Lab::Scenario.define 'library-missing', 'without the native library: one clear error, and the rest is applied' do
+  manual_runs
   fresh_cluster
   begin
     server.machine.run('rm', '-r', server.environment.path('modules/galera/lib/puppet_x/galera/native'))
@@ -114,6 +118,7 @@ Lab::Scenario.define 'library-missing', 'without the native library: one clear e
 end
 
 Lab::Scenario.define 'agent-killed', 'kill -9 of an agent, again and again, in the middle: the next run goes on' do
+  manual_runs
   fresh_cluster
   kill_agent_at 'a resource of the catalog', agent: /Db_snapshot_install\[shop\]: Starting to evaluate/
   kill_agent_at 'the first batch of the plan', agent: %r{File\[/etc/mysql/.*galera\.cnf\]/ensure: }
@@ -127,6 +132,7 @@ Lab::Scenario.define 'agent-killed', 'kill -9 of an agent, again and again, in t
 end
 
 Lab::Scenario.define 'killed-at-random-moments', 'TERM and kill -9 of agents, three times each: the next run goes on' do
+  manual_runs
   fresh_cluster
   rows = Lab::KillSweep.new(moments: 3, term_seconds: nil).call
   bad = rows.reject { |row| row[:complaints].empty? }
@@ -134,6 +140,7 @@ Lab::Scenario.define 'killed-at-random-moments', 'TERM and kill -9 of agents, th
 end
 
 Lab::Scenario.define 'orchestrator-killed', 'kill -9 of the orchestrator in the middle: nothing lost, nothing twice' do
+  manual_runs
   fresh_cluster
   note 'puppet agent -t on all members, the orchestrator killed whenever one of them gets on'
   lock = Mutex.new

@@ -168,9 +168,9 @@ end
 
 Lab::Scenario.define 'restore-given-up',
                      'archived rows that the cluster gave up are in no restore; one table comes back' do
+  manual_runs # it matters that db3 rejoins before its agent runs
   empty_repository
-  unwatched = Lab::Scenario::WATCHED.keys # it matters that db3 rejoins before its agent runs
-  fresh_cluster(backup_values({ 'binlogs' => true, 'verify' => false }).reject { |key, _| unwatched.include?(key) })
+  fresh_cluster(backup_values({ 'binlogs' => true, 'verify' => false }))
   expect_ok run_together
   member(1).run('mariadb', '--execute', 'CREATE DATABASE app; CREATE TABLE app.paid (id INT PRIMARY KEY)')
   scheduled_backup

@@ -92,6 +92,7 @@ end
 
 Lab::Scenario.define 'new-puppet-ca',
                      'the Puppet CA is regenerated: nothing is restarted for it, and a member that restarts rejoins' do
+  manual_runs
   formed_cluster
   with_new_ca do
     keep_ledger do |ledger|

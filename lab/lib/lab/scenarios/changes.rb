@@ -57,7 +57,7 @@ end
 
 Lab::Scenario.define 'rolling-restart',
                      'a refreshed service restarts member by member, and rows are written all the time' do
-  with_watchers do |ledger|
+  with_ledger do |ledger|
     ledger.wait_for_rows(10)
     before = database_pids
     change('extra_settings' => 'max_connections = 222')
@@ -84,7 +84,7 @@ Lab::Scenario.define 'rolling-settings', 'another parameter of the member restar
 end
 
 Lab::Scenario.define 'rolling-upgrade', 'a newer package of the database server: members are upgraded by turns' do
-  with_watchers do |ledger|
+  with_ledger do |ledger|
     ledger.wait_for_rows(10)
     offer_newer_package
     before = database_pids
@@ -101,6 +101,7 @@ Lab::Scenario.define 'rolling-upgrade', 'a newer package of the database server:
 end
 
 Lab::Scenario.define 'grow-and-shrink', 'from three to five members and back, without a restart' do
+  manual_runs
   with_ledger do |ledger|
     ledger.wait_for_rows(10)
     before = database_pids
@@ -128,6 +129,7 @@ end
 
 Lab::Scenario.define 'last-one-leaves',
                      'the last that runs is taken out: what it has is missed, and is there when it is back' do
+  manual_runs
   with_ledger do |ledger|
     others = [member(1), member(2)]
     stop_one_after_another(ledger, others)
@@ -144,7 +146,7 @@ Lab::Scenario.define 'last-one-leaves',
 end
 
 Lab::Scenario.define 'replaced-under-another-name', 'a dead member is excluded, and another one takes its role' do
-  with_watchers do |ledger|
+  with_ledger do |ledger|
     ledger.wait_for_rows(10)
     cut(member(3))
     decide('exclude', member(3), '--yes', losing: /db3/)

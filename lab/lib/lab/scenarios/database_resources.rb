@@ -128,6 +128,7 @@ module Lab
 end
 
 Lab::Scenario.define 'database-resources', 'databases and accounts in the catalogs of new members: one run each' do
+  manual_runs
   fresh_members_with_databases
   runs = run_together
   expect_ok runs
@@ -148,6 +149,7 @@ ensure
 end
 
 Lab::Scenario.define 'database-resources-waiting', 'a run that waits in vain skips them, the next one applies them' do
+  manual_runs
   fresh_members_with_databases('wait' => 5, 'desired_role' => 'follower')
   run = run_agent(member(1))
   expect_ok run
@@ -164,6 +166,7 @@ ensure
 end
 
 Lab::Scenario.define 'database-resources-killed', 'the run whose turn it is gets killed; its next one ends the turn' do
+  manual_runs
   fresh_members_with_databases
   expect_ok run_together
   expect_together

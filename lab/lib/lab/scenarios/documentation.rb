@@ -162,6 +162,7 @@ module Lab
 end
 
 Lab::Scenario.define 'ten-minute-start', 'the README to the letter, on machines that have nothing' do
+  manual_runs
   clean_machines
   expect_no_compiler
   from = Lab::Shell.now
@@ -173,6 +174,7 @@ ensure
 end
 
 Lab::Scenario.define 'how-to', 'docs/how-to.md to the letter, section by section, while rows are written' do
+  manual_runs
   clean_machines
   set_up
   keep_ledger do |ledger|
@@ -194,6 +196,7 @@ ensure
 end
 
 Lab::Scenario.define 'how-to-adopt', 'a cluster made by hand is taken over as docs/how-to.md says it' do
+  manual_runs
   clean_machines
   cluster_by_hand('shop')
   install_module
@@ -203,6 +206,7 @@ ensure
 end
 
 Lab::Scenario.define 'how-to-from-one-server', 'a server in service becomes a cluster as docs/how-to.md says it' do
+  manual_runs
   clean_machines
   server_in_service(member(1))
   install_module

@@ -77,7 +77,7 @@ module Lab
 end
 
 Lab::Scenario.define 'emergency-start', "the Puppet Server's host stays off: an operator starts the cluster" do
-  with_watchers do |ledger|
+  with_ledger do |ledger|
     ledger.wait_for_rows(Lab::Scenario::ROWS)
     grants = cluster_variables.fetch('grants')
     without_server(*cluster.members) do
@@ -93,7 +93,7 @@ Lab::Scenario.define 'emergency-start', "the Puppet Server's host stays off: an 
 end
 
 Lab::Scenario.define 'emergency-start-alone', 'members with newer rows miss an emergency start, and are replaced' do
-  formed_cluster(Lab::Scenario::WATCHED)
+  formed_cluster
   start = Lab::Scenario::EMERGENCY_START
   first, second, third = cluster.members
   first.run('mariadb', '--execute', 'CREATE OR REPLACE TABLE shop.left_out (id INT PRIMARY KEY)')

@@ -27,6 +27,7 @@ module Lab
 end
 
 Lab::Scenario.define 'misspelt-setting', 'a misspelt setting at the first start; corrected, the cluster forms' do
+  manual_runs
   fresh_cluster('member_parameters' => { 'wait' => Lab::Scenario::SHORT_WAIT,
                                          'override_options' => { 'mysqld' => Lab::Scenario::MISSPELT } })
   expect_named(run_together, 'max_conections')
@@ -36,6 +37,7 @@ Lab::Scenario.define 'misspelt-setting', 'a misspelt setting at the first start;
 end
 
 Lab::Scenario.define 'first-start-fails-late', 'the first start fails after Galera has begun: one try, no birth' do
+  manual_runs
   late = { 'init_file' => '/nowhere.sql' }
   fresh_cluster('member_parameters' => { 'wait' => Lab::Scenario::SHORT_WAIT,
                                          'override_options' => { 'mysqld' => late } })
@@ -46,6 +48,7 @@ Lab::Scenario.define 'first-start-fails-late', 'the first start fails after Gale
 end
 
 Lab::Scenario.define 'settings-unwritable', 'the file of settings cannot be written: the grant is returned' do
+  manual_runs
   fresh_cluster('member_parameters' => { 'wait' => Lab::Scenario::SHORT_WAIT })
   file = '/etc/mysql/mariadb.conf.d/80-galera.cnf'
   cluster.members.each { |machine| machine.run('mkdir', '-p', "#{file}/in-the-way") }
@@ -57,6 +60,7 @@ Lab::Scenario.define 'settings-unwritable', 'the file of settings cannot be writ
 end
 
 Lab::Scenario.define 'corrected-under-a-living-cluster', 'a failed member starts with the corrected setting' do
+  manual_runs
   with_ledger do |ledger|
     ledger.wait_for_rows(10)
     declare_settings(Lab::Scenario::MISSPELT)

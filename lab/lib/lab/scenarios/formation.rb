@@ -38,6 +38,7 @@ Lab::Scenario.define 'formation-together', 'all agents run at the same time: one
 end
 
 Lab::Scenario.define 'formation-one-state', 'the same snapshot everywhere: a whole transfer only to who changed it' do
+  manual_runs
   fresh_cluster('member_parameters' => { 'wait' => 5 })
   stranger = member(3)
   server.environment.write_node(stranger.certname, 'member_kind' => 'galera::follower')
@@ -54,6 +55,7 @@ ensure
 end
 
 Lab::Scenario.define 'orders', 'one agent run after another, as 1-2-3, 3-2-1 and 2-3-1: one bootstrap each' do
+  manual_runs
   [[1, 2, 3], [3, 2, 1], [2, 3, 1]].each do |order|
     fresh_cluster
     note "order #{order.join('-')}"
@@ -70,6 +72,7 @@ Lab::Scenario.define 'second-run', 'a second run on all members: exit codes 0, n
 end
 
 Lab::Scenario.define 'follower-first', 'a follower that runs before its leader ends well; its next run completes' do
+  manual_runs
   fresh_cluster('member_parameters' => { 'wait' => 20 })
   follower = member(1)
   server.environment.write_node(follower.certname, 'member_kind' => 'galera::follower')

@@ -25,6 +25,7 @@ module Lab
 end
 
 Lab::Scenario.define 'from-git', 'the module from Git by r10k: the source is refused, a release forms a cluster' do
+  manual_runs
   fresh_cluster
   Lab::ModuleRepository.publish(Lab::Release.find, File.join(server.machine.disk, Lab::Scenario::REPOSITORY))
   url = "file://#{Lab::Scenario::REPOSITORY}"

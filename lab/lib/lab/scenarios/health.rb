@@ -7,7 +7,7 @@ require 'json'
 module Lab
   # Helpers of these scenarios.
   class Scenario
-    WITH_HEALTH_PORT = WATCHED.merge('galera::watcher::health_port' => 9200).freeze
+    WITH_HEALTH_PORT = { 'galera::watcher::health_port' => 9200 }.freeze
     HEALTH_CHECK = 'exec 3<>/dev/tcp/127.0.0.1/9200; printf "GET / HTTP/1.0\r\n\r\n" >&3; head -n 1 <&3'
     ORDERS = 'CREATE DATABASE IF NOT EXISTS probe; ' \
              'CREATE TABLE IF NOT EXISTS probe.orders (id INT AUTO_INCREMENT PRIMARY KEY, note TEXT)'

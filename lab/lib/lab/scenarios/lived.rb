@@ -95,7 +95,7 @@ module Lab
 end
 
 Lab::Scenario.define 'power-cut-in-ddl', 'power fails everywhere during ALTER TABLE: the same cluster comes back' do
-  formed_cluster(Lab::Scenario::WATCHED)
+  formed_cluster
   create_orders(20_000)
   uuid = state_uuid
   start_long_alter
@@ -110,6 +110,7 @@ Lab::Scenario.define 'power-cut-in-ddl', 'power fails everywhere during ALTER TA
 end
 
 Lab::Scenario.define 'zero-uuid', 'a cluster that 0.2.0 has left with the zero state UUID gets a real one' do
+  manual_runs
   server.install_module(Lab::EarlierRelease.find('e3c8b93'))
   fresh_cluster
   expect_ok run_together
@@ -139,6 +140,7 @@ end
 
 Lab::Scenario.define 'forced-side-rebooted',
                      'a member is made Primary by hand and rebooted, with no agent run: it takes a full transfer' do
+  manual_runs
   formed_cluster
   with_forced_quorum { cut(member(3)) }
   boot(member(3))
@@ -154,6 +156,7 @@ end
 
 Lab::Scenario.define 'forced-side-kept',
                      'the majority is restarted, and joins a member that was made Primary by hand: it takes its data' do
+  manual_runs
   formed_cluster
   with_forced_quorum do
     add_orders(member(3), 101..120)
@@ -168,6 +171,7 @@ Lab::Scenario.define 'forced-side-kept',
 end
 
 Lab::Scenario.define 'outage-of-two-components', 'power fails while two sides are Primary: an operator chooses one' do
+  manual_runs
   formed_cluster
   with_forced_quorum do
     add_orders(member(3), 101..120)
@@ -181,6 +185,7 @@ Lab::Scenario.define 'outage-of-two-components', 'power fails while two sides ar
 end
 
 Lab::Scenario.define 'backup-named-first', 'a backup is restored and named before any agent runs: all get its rows' do
+  manual_runs
   formed_cluster
   back_up_and_drop
   refused = galera('bootstrap', Lab::Settings::CLUSTER, member(1).certname, '--yes')
@@ -194,6 +199,7 @@ Lab::Scenario.define 'backup-named-first', 'a backup is restored and named befor
 end
 
 Lab::Scenario.define 'backup-named-later', 'a backup is restored and the agents run: they wait for the operator' do
+  manual_runs
   formed_cluster
   back_up_and_drop
   stop_all_and_restore
@@ -205,7 +211,7 @@ Lab::Scenario.define 'backup-named-later', 'a backup is restored and the agents 
 end
 
 Lab::Scenario.define 'all-reverted', 'all machines are reverted to snapshots: status says so, and outages still end' do
-  formed_cluster(Lab::Scenario::WATCHED)
+  formed_cluster
   create_orders(1)
   state = Lab::Scenario::MACHINE_STATE.join(' ')
   on_stopped_disks("tar --numeric-owner -Scf root/snapshot.tar #{state}")

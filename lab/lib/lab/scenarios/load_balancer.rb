@@ -16,7 +16,7 @@ module Lab
     private
 
     def behind_haproxy
-      formed_cluster(WATCHED)
+      formed_cluster
       change(BALANCED)
       expect_ok run_together
       expect Status.query(member(1), <<~SQL), 'the account could not be created'

@@ -55,6 +55,7 @@ Lab::Scenario.define 'member-killed', 'kill -9 of one mariadbd: it comes back by
 end
 
 Lab::Scenario.define 'member-cut', 'power goes on one of three, rows go on: its run brings it back, by IST or SST' do
+  manual_runs
   with_ledger do |ledger|
     cut(member(2))
     ledger.wait_for_rows(Lab::Scenario::ROWS)
@@ -69,6 +70,7 @@ Lab::Scenario.define 'member-cut', 'power goes on one of three, rows go on: its 
 end
 
 Lab::Scenario.define 'member-reinstalled', 'a member comes back with an empty disk: it joins by SST, in its old role' do
+  manual_runs
   with_ledger do |ledger|
     machine = member(2)
     role = reinstall(machine)
@@ -81,6 +83,7 @@ Lab::Scenario.define 'member-reinstalled', 'a member comes back with an empty di
 end
 
 Lab::Scenario.define 'transfer-interrupted', 'power goes on a joiner amid its SST: its next run completes' do
+  manual_runs
   with_ledger do |ledger|
     joiner = member(3)
     reinstall(joiner)
@@ -92,6 +95,7 @@ Lab::Scenario.define 'transfer-interrupted', 'power goes on a joiner amid its SS
 end
 
 Lab::Scenario.define 'transfer-interrupted-in-outage', 'the same, and all others go down, too: who has data starts' do
+  manual_runs
   with_ledger do |ledger|
     joiner = member(3)
     reinstall(joiner)
@@ -102,6 +106,7 @@ Lab::Scenario.define 'transfer-interrupted-in-outage', 'the same, and all others
 end
 
 Lab::Scenario.define 'two-agents-at-once', 'a second agent on a member is refused, or fails, and starts nothing' do
+  manual_runs
   with_ledger do |ledger|
     stop_one_after_another(ledger)
     boot(member(1))
@@ -125,6 +130,7 @@ Lab::Scenario.define 'two-agents-at-once', 'a second agent on a member is refuse
 end
 
 Lab::Scenario.define 'leader-gone', 'role 0 is gone: the others live on, and after an outage wait for it' do
+  manual_runs
   with_ledger do |ledger|
     gone = member_with_role(0)
     others = cluster.members.reject { |machine| machine.name == gone.name }

@@ -45,6 +45,7 @@ module Lab
 end
 
 Lab::Scenario.define 'orchestrator-down-in-outage', 'orchestrator and members are down: runs say so, and end well' do
+  manual_runs
   with_ledger do |ledger|
     stop_one_after_another(ledger)
     begin
@@ -61,6 +62,7 @@ Lab::Scenario.define 'orchestrator-down-in-outage', 'orchestrator and members ar
 end
 
 Lab::Scenario.define 'store-restored-in-outage', 'an old backup is restored: no grant before all reported' do
+  manual_runs
   with_ledger do |ledger|
     back_up
     outage(ledger)
@@ -71,6 +73,7 @@ Lab::Scenario.define 'store-restored-in-outage', 'an old backup is restored: no 
 end
 
 Lab::Scenario.define 'store-set-back-in-outage', 'the same by a copied file, as of an image of the disk' do
+  manual_runs
   with_ledger do |ledger|
     state = Lab::Server::ORCHESTRATOR_STATE
     with_orchestrator_stopped { |machine| machine.run('cp', '-a', state, '/root/orchestrator.image') }
@@ -84,6 +87,7 @@ Lab::Scenario.define 'store-set-back-in-outage', 'the same by a copied file, as 
 end
 
 Lab::Scenario.define 'store-lost-in-outage', 'the store is lost, its witness is not: no grant before all reported' do
+  manual_runs
   with_ledger do |ledger|
     expect_frozen_until_all_have_reported(ledger, missing: '1 more member(s)') do |machine|
       machine.run('sh', '-c', "rm -f #{Lab::Scenario::STORE} #{Lab::Scenario::STORE}-*")
@@ -93,6 +97,7 @@ end
 
 Lab::Scenario.define 'excluded-address-lost',
                      'an excluded member runs, and its address was lost with the store: no second cluster starts' do
+  manual_runs
   with_ledger do |ledger|
     others = [member(1), member(2)]
     ledger.wait_for_rows(Lab::Scenario::ROWS)
@@ -114,6 +119,7 @@ Lab::Scenario.define 'excluded-address-lost',
 end
 
 Lab::Scenario.define 'memory-lost-in-outage', 'store and witness are lost: no birth, no grant before all reported' do
+  manual_runs
   with_ledger do |ledger|
     expect_frozen_until_all_have_reported(ledger, missing: '1 more member(s)') do |machine|
       machine.run('find', Lab::Server::ORCHESTRATOR_STATE, '-mindepth', '1', '-delete')

@@ -80,6 +80,7 @@ end
 
 Lab::Scenario.define 'module-upgrade',
                      'another release, members first and then orchestrator first: no restart, and all rows are there' do
+  manual_runs
   with_ledger do
     roll_out('0.1.901')
     note 'members first'

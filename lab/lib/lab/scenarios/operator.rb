@@ -59,6 +59,7 @@ end
 
 Lab::Scenario.define 'outage-one-never-returns',
                      'one is excluded: the others go on, and it is a member again when it comes' do
+  manual_runs
   with_ledger do |ledger|
     ledger.wait_for_rows(20)
     cut(*cluster.members)
@@ -76,6 +77,7 @@ end
 
 Lab::Scenario.define 'excluded-is-the-last',
                      'an excluded one joins without a run, and the others go: it is what is left of the cluster' do
+  manual_runs
   with_ledger do |ledger|
     ledger.wait_for_rows(20)
     cut(*cluster.members)
@@ -93,6 +95,7 @@ end
 
 Lab::Scenario.define 'excluded-is-unheard',
                      'an excluded one joins by itself, and power goes before anybody is heard: it is waited for' do
+  manual_runs
   formed_cluster
   cut(*cluster.members)
   boot(member(1), member(2))
@@ -111,6 +114,7 @@ end
 
 Lab::Scenario.define 'excluded-has-other-rows',
                      'an excluded one has a row that the others never got, and joins by itself: its run removes it' do
+  manual_runs
   formed_cluster
   go_on_without_rows_of(member(3), 1)
   keep_ledger([member(1), member(2)]) { |ledger| ledger.wait_for_rows(Lab::Scenario::ROWS) }
@@ -125,6 +129,7 @@ end
 
 Lab::Scenario.define 'excluded-is-ahead',
                      'an excluded one comes back with more than the others have by then: it takes theirs' do
+  manual_runs
   formed_cluster
   go_on_without_rows_of(member(3), 60)
   boot(member(3))
@@ -135,6 +140,7 @@ end
 
 Lab::Scenario.define 'outage-disk-lost',
                      'the newest data is gone with its disk: nothing starts until an operator accepts the loss' do
+  manual_runs
   formed_cluster
   member(1).run('mariadb', '--execute',
                 'CREATE DATABASE IF NOT EXISTS lab; CREATE TABLE IF NOT EXISTS lab.kept (id INT PRIMARY KEY)')
@@ -160,6 +166,7 @@ Lab::Scenario.define 'outage-disk-lost',
 end
 
 Lab::Scenario.define 'other-data', 'a node with data of its own does not join, and keeps it' do
+  manual_runs
   formed_cluster
   cluster.renew([member(3).name], installed: true)
   @bootstraps = self.class.bootstraps(cluster.members) # without those that the lost disk told of

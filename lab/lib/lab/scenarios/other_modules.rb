@@ -116,6 +116,7 @@ module Lab
 end
 
 Lab::Scenario.define 'mysql-server-class', 'new members whose my.cnf, accounts and databases come from mysql::server' do
+  manual_runs
   new_members_of_users
   copy_server_class
   declare_node(other_modules.steps(Lab::Scenario::FROM_MYSQL).first.text)
@@ -135,6 +136,7 @@ ensure
 end
 
 Lab::Scenario.define 'from-puppet-galera', 'a cluster made by puppet-galera is taken over; an outage of it ends well' do
+  manual_runs
   new_members_of_users
   server.machine.write(server.environment.path(Lab::Scenario::SITE), '')
   with_root_password_of_lab do

@@ -98,10 +98,12 @@ Lab::Scenario.define 'outage-unfinished-files', 'power fails while servers creat
 end
 
 Lab::Scenario.define 'outage-staggered', 'members are shut down one after the other: the last one starts the cluster' do
+  manual_runs
   with_ledger { |ledger| expect_back_from_staggered_outage(ledger) }
 end
 
 Lab::Scenario.define 'outage-of-five', 'five are shut down one after the other: the last one starts the cluster' do
+  manual_runs
   self.size = 5
   with_ledger do |ledger|
     stop_one_after_another(ledger)
@@ -111,6 +113,7 @@ Lab::Scenario.define 'outage-of-five', 'five are shut down one after the other: 
 end
 
 Lab::Scenario.define 'outage-two-of-three', 'two of three are back: they wait for the third, and say so' do
+  manual_runs
   with_ledger do |ledger|
     stop_one_after_another(ledger)
     boot(member(1), member(2))
@@ -123,6 +126,7 @@ Lab::Scenario.define 'outage-two-of-three', 'two of three are back: they wait fo
 end
 
 Lab::Scenario.define 'outage-equal-positions', 'all have the same data: who has the lowest role starts the cluster' do
+  manual_runs
   ledger = with_ledger { |rows| rows.wait_for_rows(Lab::Scenario::ROWS) }
   cut(*cluster.members)
   forget_views
@@ -137,12 +141,14 @@ Lab::Scenario.define 'outage-equal-positions', 'all have the same data: who has 
 end
 
 Lab::Scenario.define 'grantee-cut-armed', 'power goes where the grant is armed and not used: another one is given' do
+  manual_runs
   expect_back_though_grantee_is_cut do |grantee|
     run_and_cut_at(/Galera_bootstrap\[birth\]: Starting to evaluate/, grantee)
   end
 end
 
 Lab::Scenario.define 'grantee-cut-used', 'power goes where the grant is marked as used: another one is given' do
+  manual_runs
   expect_back_though_grantee_is_cut do |grantee|
     grants = File.join(grantee.disk, Lab::Scenario::GRANTS)
     before = Dir.children(grants)
@@ -151,12 +157,14 @@ Lab::Scenario.define 'grantee-cut-used', 'power goes where the grant is marked a
 end
 
 Lab::Scenario.define 'grantee-cut-token', 'power goes where a token to bootstrap lies: no boot uses it later' do
+  manual_runs
   expect_back_though_grantee_is_cut do |grantee|
     run_and_cut_when(grantee) { File.exist?(File.join(grantee.disk, Lab::Scenario::TOKEN)) }
   end
 end
 
 Lab::Scenario.define 'grantee-cut-started', 'power goes where mariadbd has taken the token: another grant is given' do
+  manual_runs
   expect_back_though_grantee_is_cut do |grantee|
     token = File.join(grantee.disk, Lab::Scenario::TOKEN)
     was_there = false

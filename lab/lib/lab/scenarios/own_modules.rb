@@ -73,6 +73,7 @@ module Lab
 end
 
 Lab::Scenario.define 'three-tier', 'a plan of a module of its own: each tier waits for the one below, in any order' do
+  manual_runs
   database, application, client = fresh_shop(wait: 5)
   note 'the wrong way round'
   expect_waits run_agent(client), 'application'
@@ -92,6 +93,7 @@ Lab::Scenario.define 'three-tier', 'a plan of a module of its own: each tier wai
 end
 
 Lab::Scenario.define 'own-clusters', 'docs/own-clusters.md: web servers restart one after the other' do
+  manual_runs
   fresh_cluster
   declare_web('7')
   server.apply_own_catalog
@@ -116,6 +118,7 @@ ensure
 end
 
 Lab::Scenario.define 'generate-types', 'puppet generate types and catalogs, on a server without the native library' do
+  manual_runs
   sources = Dir.glob(File.join(Lab::Settings.project_dir, 'lib/puppet/type/*.rb'))
   begin
     server.machine.run('rm', '-r', server.environment.path('modules/galera/lib/puppet_x/galera/native'))

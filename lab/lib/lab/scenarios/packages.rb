@@ -29,6 +29,7 @@ end
 
 Lab::Scenario.define 'debian-packages',
                      'the programs from Debian packages: a cluster forms, they are upgraded, and purged' do
+  manual_runs
   fresh_cluster('orchestrator_parameters' => { 'manage_programs' => false })
   remove_orchestrator
   install_packages('0.1.901')

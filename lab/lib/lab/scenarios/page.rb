@@ -45,7 +45,7 @@ module Lab
 end
 
 Lab::Scenario.define 'page', 'the page while a cluster forms, loses a member, stops, and is started by an operator' do
-  fresh_cluster('galera::watcher::agent_runs' => true)
+  fresh_cluster
   with_page do |browser|
     expect_ok run_together
     expect_shown(browser, 'healthy', '3 members', *cluster.members.map(&:certname))

@@ -58,6 +58,7 @@ Lab::Scenario.define 'partition-of-three', 'one is cut off: the others go on, it
 end
 
 Lab::Scenario.define 'split-of-two', 'the link between two is cut: one that runs its agent waits for the other' do
+  manual_runs
   self.size = 2
   with_ledger do |ledger|
     ledger.wait_for_rows(Lab::Scenario::ROWS)
@@ -74,6 +75,7 @@ Lab::Scenario.define 'split-of-two', 'the link between two is cut: one that runs
 end
 
 Lab::Scenario.define 'split-of-two-heard', 'the same, and both run their agents: one Primary component at most' do
+  manual_runs
   self.size = 2
   with_ledger do |ledger|
     ledger.wait_for_rows(Lab::Scenario::ROWS)
@@ -91,6 +93,7 @@ Lab::Scenario.define 'split-of-two-heard', 'the same, and both run their agents:
 end
 
 Lab::Scenario.define 'frozen-member', 'one hangs: the others go on, its agent leaves it alone, it comes back' do
+  manual_runs
   with_ledger do |ledger|
     frozen = member(2)
     signal_database(frozen, 'STOP')
@@ -108,6 +111,7 @@ Lab::Scenario.define 'frozen-member', 'one hangs: the others go on, its agent le
 end
 
 Lab::Scenario.define 'frozen-in-outage', 'one hangs while the others go down: they wait for it, it may be Primary' do
+  manual_runs
   with_ledger do |ledger|
     frozen = member(3)
     others = [member(1), member(2)]

@@ -38,6 +38,7 @@ module Lab
 end
 
 Lab::Scenario.define 'plan-mistake', 'the server refuses a catalog whose plan has a mistake, with file and line' do
+  manual_runs
   formed_cluster
   machine = member(1)
   with_mistake_in_plan(machine) do

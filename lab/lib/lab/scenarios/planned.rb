@@ -122,7 +122,6 @@ end
 Lab::Scenario.define 'how-to-planned-work', 'docs/planned-work.md to the letter, while the workload runs' do
   guide = Lab::Guide.new('docs/planned-work.md', domain: Lab::Settings::DOMAIN)
   maintenance, restart, reboot_all, kernel, stop, declared = guide.headings
-  change(Lab::Scenario::WATCHED)
   clean_machines
   set_up
   keep_ledger(ledger: Lab::Workload.new(cluster.members)) do |workload|
@@ -213,7 +212,7 @@ end
 
 Lab::Scenario.define 'rolling-restart-stops', 'a rolling restart ends at the member that does not come back' do
   fault = "/etc/systemd/system/#{Lab::Settings::MARIADB_UNIT.delete_suffix('.service')}.service.d/fault.conf"
-  with_watchers do |ledger|
+  with_ledger do |ledger|
     member(1).write(fault, "[Service]\nExecStartPre=/bin/false\n")
     member(1).run('systemctl', 'daemon-reload')
     others = database_pids.values.drop(1)
@@ -251,7 +250,7 @@ Lab::Scenario.define 'stop-outages', 'in a planned stop a member dies; in anothe
 end
 
 Lab::Scenario.define 'planned-with-arbitrator', 'maintenance, a rolling restart and a stop with an arbitrator' do
-  fresh_cluster(Lab::Scenario::WATCHED)
+  fresh_cluster
   server.environment.write_node(member(3).certname, 'arbitrator' => true)
   data = [member(1), member(2)]
   garbd = -> { member(3).try('pgrep', '-x', 'garbd').out }

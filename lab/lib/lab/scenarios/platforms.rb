@@ -47,6 +47,7 @@ end
   'openvox' => 'OpenVox 8', 'openvox9' => 'OpenVox 9',
   'el9-imitation' => 'Debian laid out as Enterprise Linux 9' }.each do |platform, name|
   Lab::Scenario.define platform, "three members with #{name} form a cluster, run again, and recover from an outage" do
+    manual_runs
     expect_formation_on('all' => platform) { give_own_settings(member(2)) }
     expect_own_settings(member(2))
     expect_back_from_outage_of_all
@@ -58,6 +59,7 @@ end
 # MariaDB 10.11 and 11.8 in one cluster, as while members are renewed one by one. The newer follows: the data of a new
 # member come from one that is there, and MariaDB reads those of an older release, but not of a newer one.
 Lab::Scenario.define 'mixed', 'two members of Debian 12 and one of 13 in one cluster; run again, nothing changes' do
+  manual_runs
   self.from_nothing = true
   fresh_cluster({}, 'all' => 'debian12', 'db3' => 'debian13')
   server.environment.write_node(member(3).certname, 'member_kind' => 'galera::follower')
@@ -70,6 +72,7 @@ end
 
 # All but Debian 11: MariaDB 10.8 and newer cannot take all data from its 10.5.
 Lab::Scenario.define 'one-of-each', 'members of five platforms form a cluster, run again, and recover from an outage' do
+  manual_runs
   self.size = 5
   older = { 'db1' => 'debian12', 'db2' => 'el9-imitation' }
   newer = { 'db3' => 'debian13', 'db4' => 'openvox', 'db5' => 'openvox9' }

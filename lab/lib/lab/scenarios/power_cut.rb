@@ -51,6 +51,7 @@ module Lab
 end
 
 Lab::Scenario.define 'power-cut-loses-unsynced', 'a power cut keeps synced files only; a shutdown keeps all' do
+  manual_runs
   fresh_cluster
   orderly, *others = cluster.members
   cluster.members.each do |machine|
@@ -73,7 +74,7 @@ end
 
 Lab::Scenario.define 'power-cut-with-binary-logs', 'power fails everywhere right after a commit: the row is there' do
   binary_logs = { 'override_options' => { 'mysqld' => { 'log_bin' => 'mysql-bin' } } }
-  fresh_cluster(Lab::Scenario::WATCHED.merge('member_parameters' => binary_logs))
+  fresh_cluster('member_parameters' => binary_logs)
   expect_ok run_together
   expect_whole
   member(1).run('mariadb', '--execute', 'CREATE TABLE shop.paid (id INT PRIMARY KEY)')
@@ -93,6 +94,7 @@ Lab::Scenario.define 'power-cut-with-binary-logs', 'power fails everywhere right
 end
 
 Lab::Scenario.define 'power-cut-after-member-run', "power fails right after a run: the module's files are all there" do
+  manual_runs
   fresh_cluster(Lab::Scenario::BY_BACKUP)
   expect_ok keep(cluster.run(cluster.members))
   lost = files_lost_in_cut(cluster.members, Lab::Scenario::MEMBER_FILES)
@@ -104,6 +106,7 @@ end
 
 # On ext4 any sync also saves the names of other files. That does not help /etc where /var is a file system of its own.
 Lab::Scenario.define 'power-cut-with-separate-var', 'a run restores a drop-in, and the power fails: the file stays' do
+  manual_runs
   formed_cluster
   machine = member(1)
   machine.run('rm', '/etc/systemd/system/mariadb.service.d/50-galera.conf')
@@ -121,6 +124,7 @@ Lab::Scenario.define 'power-cut-with-separate-var', 'a run restores a drop-in, a
 end
 
 Lab::Scenario.define 'power-cut-of-the-server', "the orchestrator's host loses power: its files and store are whole" do
+  manual_runs
   formed_cluster
   server.machine.sync # Puppet's CA does not sync the certificates that it signs
   server.stop_orchestrator

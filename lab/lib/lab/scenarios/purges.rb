@@ -40,7 +40,7 @@ module Lab
 end
 
 Lab::Scenario.define 'purges', 'purges spare what members need, and a dropped account for transfers is replaced' do
-  values = Lab::Scenario::BY_BACKUP.merge(Lab::Scenario::WATCHED)
+  values = Lab::Scenario::BY_BACKUP
   fresh_cluster(values)
   2.times { expect_ok run_together }
   expect_whole

@@ -58,6 +58,7 @@ end
 
 Lab::Scenario.define 'released-upgrade',
                      'an earlier release and this one in one cluster, through an outage: all rows are there' do
+  manual_runs
   server.install_module(Lab::EarlierRelease.find)
   fresh_cluster
   expect_ok run_together
@@ -93,6 +94,7 @@ end
 { '0.1.0' => 'b896a25', '0.2.0' => 'e3c8b93' }.each do |version, commit|
   Lab::Scenario.define "manifest-of-#{version}",
                        "galera::member as written for #{version}: this release keeps the cluster and its settings" do
+    manual_runs
     server.install_module(Lab::EarlierRelease.find(commit))
     fresh_cluster
     self.class.runs_with = { 'site' => "written for #{version}" } # other scenarios must not reuse this cluster

@@ -40,6 +40,7 @@ module Lab
 end
 
 Lab::Scenario.define 'renames', 'members and their cluster get other titles, also in an outage: nothing restarts' do
+  manual_runs
   with_ledger do |ledger|
     roles = roles_of_members
     note 'the members get another title and another define'

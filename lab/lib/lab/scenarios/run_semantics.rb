@@ -72,6 +72,7 @@ module Lab
 end
 
 Lab::Scenario.define 'run-semantics', 'a member runs its agent in every way there is, and its database runs on' do
+  manual_runs
   formed_cluster
   machine = member(2)
   expect_quiet_run(machine, [])

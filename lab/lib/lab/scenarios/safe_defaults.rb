@@ -28,6 +28,7 @@ module Lab
 end
 
 Lab::Scenario.define 'sync-binlog', 'sync_binlog is 1 unless the user sets it, and reaches running servers' do
+  manual_runs
   fresh_cluster
   note 'db2 has a value in a file that is read before that of the cluster'
   member(2).write('/etc/mysql/conf.d/own.cnf', "[server]\nsync-binlog = 0\n")
@@ -48,6 +49,7 @@ ensure
 end
 
 Lab::Scenario.define 'transfer-without-stunnel', 'rsync is to encrypt and stunnel is missing: nothing is sent' do
+  manual_runs
   formed_cluster
   change('member_parameters' => { 'sst_tls' => true })
   runs = expect_databases_untouched { run_together }

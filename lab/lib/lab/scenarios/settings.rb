@@ -39,6 +39,7 @@ module Lab
 end
 
 Lab::Scenario.define 'settings', 'docs/settings.md to the letter: at once, in turn, and refused' do
+  manual_runs
   with_ledger do |ledger|
     ledger.wait_for_rows(10)
     expect_databases_untouched { follow_settings('Without a restart') }
@@ -71,6 +72,7 @@ end
 
 Lab::Scenario.define 'settings-fail-at-start',
                      'a server does not start with a setting: the member starts without it, also after an outage' do
+  manual_runs
   failure = 'did not start with the change of init_file'
   with_ledger do |ledger|
     ledger.wait_for_rows(10)

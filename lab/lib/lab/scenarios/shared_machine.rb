@@ -66,6 +66,7 @@ module Lab
 end
 
 Lab::Scenario.define 'shared-machine', "a cluster forms beside a site's profiles, on an empty datadir elsewhere" do
+  manual_runs
   manifest = server.environment.path(Lab::Scenario::SHARED_MANIFEST)
   fresh_cluster
   cluster.members.each { |machine| machine.write('/etc/backup-secret', "apples-of-#{machine.name}\n") }

@@ -45,7 +45,7 @@ module Lab
 end
 
 Lab::Scenario.define 'site-unattended', "a recovery needs no Puppet Server, and applies none of the site's changes" do
-  with_watchers do |ledger|
+  with_ledger do |ledger|
     declare_base_profile('release' => 'approved')
     server.environment.copy('feature')
     expect_ok run_on([member(1), member(3)])
@@ -70,6 +70,7 @@ ensure
 end
 
 Lab::Scenario.define 'site-failing-profile', 'runs recover beside a failing base profile; status names obstacles' do
+  manual_runs
   with_ledger do |ledger|
     declare_base_profile('failing' => true)
     stop_one_after_another(ledger)
@@ -98,7 +99,7 @@ Lab::Scenario.define 'site-failing-profile', 'runs recover beside a failing base
 end
 
 Lab::Scenario.define 'site-renumbered', 'all members come back with new IP addresses, and recover by themselves' do
-  with_watchers do |ledger|
+  with_ledger do |ledger|
     stop_one_after_another(ledger)
     cluster.members.each { |machine| Lab::Network.renumber(machine.name) }
     boot(*cluster.members)

@@ -80,7 +80,7 @@ module Lab
 
     # `on_server`: the body of the Puppet Server's node.
     def form_cluster_with(on_server, more_nodes = '')
-      fresh_cluster(WATCHED.merge('profile::orchestrator_password' => POSTGRESQL_PASSWORD), {})
+      fresh_cluster({ 'profile::orchestrator_password' => POSTGRESQL_PASSWORD }, {})
       server.machine.write(server.environment.path(SITE), "node '#{server.machine.certname}' {\n#{on_server}}\n" \
                                                           "#{format(MEMBER_NODE, name: 'default')}#{more_nodes}")
       expect_ok run_together

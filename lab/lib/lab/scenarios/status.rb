@@ -24,6 +24,7 @@ module Lab
 end
 
 Lab::Scenario.define 'status-of-stopped-members', 'no cluster is called healthy whose members are stopped or silent' do
+  manual_runs
   with_ledger do |ledger|
     expect_ok run_together
     expect_status Lab::Scenario::HEALTHY, saying: ["#{Lab::Settings::CLUSTER}: healthy"]

@@ -149,6 +149,7 @@ module Lab
 end
 
 Lab::Scenario.define 'transfer-mariabackup', 'state comes by mariadb-backup, with an account that all members share' do
+  manual_runs
   fresh_cluster(Lab::Scenario::BY_BACKUP)
   search = searching do
     expect_ok run_together
@@ -162,6 +163,7 @@ Lab::Scenario.define 'transfer-mariabackup', 'state comes by mariadb-backup, wit
 end
 
 Lab::Scenario.define 'transfer-without-ssl', 'servers that offer their clients no TLS get state by mariadb-backup' do
+  manual_runs
   parameters = { 'wsrep_sst_method' => 'mariabackup', 'override_options' => { 'mysqld' => { 'ssl' => false } } }
   fresh_cluster(Lab::Scenario::BY_BACKUP.merge('member_parameters' => parameters))
   expect_ok run_together
@@ -171,6 +173,7 @@ Lab::Scenario.define 'transfer-without-ssl', 'servers that offer their clients n
 end
 
 Lab::Scenario.define 'transfer-mariabackup-five', 'five members at once, their state by mariadb-backup' do
+  manual_runs
   self.size = 5
   fresh_cluster(Lab::Scenario::BY_BACKUP)
   expect_ok run_together
@@ -182,6 +185,7 @@ Lab::Scenario.define 'transfer-mariabackup-five', 'five members at once, their s
 end
 
 Lab::Scenario.define 'transfer-without-package', 'mariadb-backup is missing: members name the package' do
+  manual_runs
   self.from_nothing = true
   fresh_cluster(Lab::Scenario::BY_BACKUP.merge('more_packages' => []))
   runs = run_together
@@ -197,6 +201,7 @@ Lab::Scenario.define 'transfer-without-package', 'mariadb-backup is missing: mem
 end
 
 Lab::Scenario.define 'secret-rotation', 'a new secret while rows are written: no restart, no gap' do
+  manual_runs
   fresh_cluster(Lab::Scenario::BY_BACKUP)
   expect_ok run_together
   expect_whole
@@ -226,6 +231,7 @@ Lab::Scenario.define 'secret-rotation', 'a new secret while rows are written: no
 end
 
 Lab::Scenario.define 'transfer-tls', 'replication and state are encrypted; in a cluster without TLS they are not' do
+  manual_runs
   fresh_cluster(Lab::Scenario::BY_BACKUP)
   expect_ok run_together
   expect_whole
@@ -235,6 +241,7 @@ Lab::Scenario.define 'transfer-tls', 'replication and state are encrypted; in a 
 end
 
 Lab::Scenario.define 'tls-on-in-a-living-cluster', 'TLS is turned on while rows are written: by restarts in turn' do
+  manual_runs
   fresh_cluster
   declare_cluster({ 'replication_tls' => false }, 'touched' => true) # so that all state is transferred
   expect_ok run_together

@@ -46,6 +46,7 @@ end
 
 Lab::Scenario.define 'outage-foreign-history',
                      'after an outage one has data of another cluster: nothing starts; the others go on without it' do
+  manual_runs
   with_ledger do |ledger|
     stop_all_and_boot(ledger)
     member(3).run('bash', '-c', 'touch /var/lib/galera-member/released; systemctl stop mariadb')
@@ -63,6 +64,7 @@ end
 
 Lab::Scenario.define 'outage-position-unreadable',
                      'the newest member cannot say what it has: nothing starts until its disk is whole again' do
+  manual_runs
   with_ledger do |ledger|
     log = File.join(member(3).disk, Lab::Scenario::DATA, 'ib_logfile0')
     stop_all_and_boot(ledger) do
@@ -81,6 +83,7 @@ end
 
 Lab::Scenario.define 'outage-disk-set-back',
                      'a restored image of the newest disk: nothing starts with older data than was heard of' do
+  manual_runs
   with_ledger do |ledger|
     note 'an image of db3 is made'
     stop_database(member(3))
@@ -107,6 +110,7 @@ end
 
 Lab::Scenario.define 'wrong-cluster-name',
                      "a user's own file names another cluster: nothing is restarted or started until it is taken out" do
+  manual_runs
   with_ledger do |ledger|
     ledger.wait_for_rows(10)
     short = { 'wait' => Lab::Scenario::SHORT_WAIT }
@@ -131,6 +135,7 @@ end
 
 Lab::Scenario.define 'member-moved',
                      'a member is declared for another cluster: it stays until it has left, and brings no data there' do
+  manual_runs
   formed_cluster
   cluster.renew(%w[db4], instead_of: [], installed: true)
   both = { 'cluster_size' => 3, 'more_clusters' => { 'cluster_2' => { 'cluster_size' => 2 } } }

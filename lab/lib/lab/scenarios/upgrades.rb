@@ -21,7 +21,7 @@ module Lab
     def with_next_debian(parameters = {}, &block)
       expect self.class.platforms.empty?, 'this scenario needs members on Debian 12'
       @upgrade_parameters = parameters
-      formed_cluster(parameters.empty? ? WATCHED : WATCHED.merge('member_parameters' => parameters))
+      formed_cluster(parameters.empty? ? {} : { 'member_parameters' => parameters })
       NextDebian.offer(cluster.members)
       keep_ledger(ledger: Workload.new(cluster.members), &block)
     ensure

@@ -70,6 +70,7 @@ end
 
 Lab::Scenario.define 'dump-with-hidden-times',
                      'a table with system versioning in a dump: members take all data, and a DELETE reaches them all' do
+  manual_runs
   as_users_declare_it do
     declare_dump('CREATE DATABASE h; CREATE TABLE h.t (id INT) WITH SYSTEM VERSIONING; INSERT INTO h.t VALUES (1),(2);')
     expect_ok run_together
@@ -86,6 +87,7 @@ end
 
 Lab::Scenario.define 'backup-behind-a-link',
                      'a link to a tree made by mariabackup: other content is refused, the right one is on all' do
+  manual_runs
   as_users_declare_it do
     member(1).run('bash', '-c', Lab::Scenario::TWO_BACKUPS,
                   input: File.read(File.join(Lab::Environment.source_dir, Lab::Environment::SNAPSHOT)))
@@ -110,6 +112,7 @@ end
 
 Lab::Scenario.define 'settings-before-data',
                      'settings that shape the data are in force before there is any, with a snapshot and without' do
+  manual_runs
   shaped = { 'override_options' => { 'mysqld' => { 'lower_case_table_names' => 1, 'innodb_page_size' => '8k',
                                                    'innodb_data_file_path' => 'ibdata1:64M:autoextend' } } }
   asked = 'SELECT @@lower_case_table_names, @@innodb_page_size'
@@ -131,6 +134,7 @@ end
 
 Lab::Scenario.define 'snapshot-taken-out',
                      'a snapshot that fails and is taken out of the manifest: an empty cluster forms; no row is told' do
+  manual_runs
   as_users_declare_it do
     declare_dump("INSERT INTO shop.products VALUES (6, 'Jane Doe', 1), (6, 'John Doe', 1);\n",
                  parameters: { 'wait' => Lab::Scenario::SHORT_WAIT })
@@ -148,6 +152,7 @@ Lab::Scenario.define 'snapshot-taken-out',
 end
 
 Lab::Scenario.define 'dump-with-a-large-row', 'a row of 20 MB and no name of a schema: loaded, the same on all' do
+  manual_runs
   as_users_declare_it do
     declare_dump("USE more;\nCREATE TABLE large (id INT PRIMARY KEY, text LONGTEXT);\n" \
                  "INSERT INTO large VALUES (1, '#{'x' * 20_000_000}');\n", snapshot: { 'schema' => 'more' })

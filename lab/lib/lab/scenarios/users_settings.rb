@@ -74,6 +74,7 @@ end
 
 Lab::Scenario.define 'users-settings',
                      "the user's settings are in force to the letter, beside those of TLS, and none displaces these" do
+  manual_runs
   fresh_cluster('member_parameters' => { 'override_options' => Lab::Scenario::USERS_OPTIONS })
   expect_ok run_together
   expect_whole
@@ -100,6 +101,7 @@ end
 
 Lab::Scenario.define 'include-missing',
                      "my.cnf does not include the cluster's settings: no server starts outside, and the run says why" do
+  manual_runs
   fresh_cluster('member_parameters' => { 'wait' => Lab::Scenario::SHORT_WAIT })
   leave_out_include(*cluster.members)
   runs = run_together
@@ -115,6 +117,7 @@ end
 
 Lab::Scenario.define 'include-vanishes',
                      'my.cnf of a living member loses its include: no server starts outside of the cluster' do
+  manual_runs
   with_ledger do |ledger|
     ledger.wait_for_rows(Lab::Scenario::ROWS)
     leave_out_include(member(1))
@@ -134,6 +137,7 @@ end
 
 Lab::Scenario.define 'ran-outside',
                      'a member was started without Galera: it is stopped, and the rows that it alone has are kept' do
+  manual_runs
   formed_cluster
   keep_ledger([member(2), member(3)]) do |ledger|
     ledger.wait_for_rows(Lab::Scenario::ROWS)

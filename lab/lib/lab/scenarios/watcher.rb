@@ -39,7 +39,7 @@ module Lab
 end
 
 Lab::Scenario.define 'watched-outage', 'power goes on all members, and their watchers have it mended' do
-  with_watchers do |ledger|
+  with_ledger do |ledger|
     ledger.wait_for_rows(Lab::Scenario::ROWS)
     stop_one_after_another(ledger)
     boot(*cluster.members)
@@ -50,7 +50,7 @@ Lab::Scenario.define 'watched-outage', 'power goes on all members, and their wat
 end
 
 Lab::Scenario.define 'watched-beside-daemon', "after a boot, the watcher's run comes before that of Puppet's daemon" do
-  with_watchers do |ledger|
+  with_ledger do |ledger|
     cluster.members.each { |machine| enable_daemon_behind_lock(machine) }
     stop_one_after_another(ledger)
     boot(*cluster.members)
@@ -70,7 +70,7 @@ ensure
 end
 
 Lab::Scenario.define 'watched-maintenance', 'a server that was stopped by hand stays so while others serve' do
-  with_watchers do |ledger|
+  with_ledger do |ledger|
     before = agent_runs
     stop_database(member(2))
     sleep Lab::Scenario::QUIET_SECONDS
