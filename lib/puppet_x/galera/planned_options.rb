@@ -6,11 +6,12 @@ require_relative 'planned_work'
 
 module PuppetX
   module Galera
-    # Reads the command lines of `puppet galera maintenance`, `restart` and `stop`, and runs the command.
+    # Reads the command lines of the commands for planned work, and runs the command.
     class PlannedOptions
       include OptionValues
 
       DEFAULT_TIMEOUT = '30m'
+      PAUSE_TIMEOUT = '5m'
 
       def initialize(cluster, options)
         @cluster = cluster
@@ -40,10 +41,18 @@ module PuppetX
         work.stop
       end
 
+      def pause
+        work(PAUSE_TIMEOUT).pause(reason: @options[:reason], ends_at: ends_at)
+      end
+
+      def resume
+        work(PAUSE_TIMEOUT).resume
+      end
+
       private
 
-      def work
-        patience = seconds('--timeout', @options[:timeout] || DEFAULT_TIMEOUT)
+      def work(default_timeout = DEFAULT_TIMEOUT)
+        patience = seconds('--timeout', @options[:timeout] || default_timeout)
         api = Plan::Operator.at(@options[:orchestrator])
         PlannedWork.new(api, @cluster, apply: @options[:yes] == true, patience: patience)
       end

@@ -55,6 +55,15 @@ module PuppetX
         submit('stop_requests', nil, true) { wait { |overview| overview['health'] == 'stopped' } }
       end
 
+      def pause(reason:, ends_at:)
+        request = { 'reason' => reason && checked_reason(reason, 'a pause takes'), **duration(ends_at) }
+        submit('pause_requests', nil, request) { wait_for_all { |row| row['pause'] == 'confirmed' } }
+      end
+
+      def resume
+        submit('resume_requests', nil, true) { wait_for_all { |row| row['pause'].nil? } }
+      end
+
       def self.text(result)
         lines = [OperatorWord.text(result)]
         lines << 'finished' if result['finished']
@@ -70,16 +79,30 @@ module PuppetX
       # The block follows the work, and returns the last overview if that has not finished.
       def submit(input, member, request, &follow)
         result = OperatorWord.new(@api, @cluster, member).say(input, 'add --yes', done: @apply, value: request)
-        return result.merge('finished' => nil, 'status' => nil) unless @apply && @patience.positive?
+        unless @apply && @patience.positive?
+          return result.merge('said' => result['said'] + run_obstacles(member), 'finished' => nil, 'status' => nil)
+        end
 
         last = with_puppet_errors(ACCEPTED, &follow)
         status = last && ClusterStatus.of_overviews([last])
         result.merge('waits_for' => [], 'finished' => last.nil?, 'status' => status)
       end
 
+      # A command that follows the work prints these as progress.
+      def run_obstacles(member)
+        note = ACCEPTED if @apply
+        rows = with_puppet_errors(note) { @api.overviews(@cluster, Health.new.max_age).first['members'] }
+        rows.select { |row| row['run_obstacle'] && [nil, row['certname']].include?(member) }
+            .map { |row| "#{row['certname']} will not act by itself: #{row['run_obstacle']}" }
+      end
+
       def wait(&condition)
         overview = @progress.follow(@patience, &condition)
         overview unless condition.call(overview)
+      end
+
+      def wait_for_all(&condition)
+        wait { |overview| overview['members'].select { |row| row['role'] }.all?(&condition) }
       end
 
       def wait_for_member(name)
@@ -127,11 +150,11 @@ module PuppetX
         members.reject { |row| row['health'] == 'healthy' }.map { |row| row['certname'] }
       end
 
-      def checked_reason(reason)
+      def checked_reason(reason, rule = 'a maintenance needs')
         text = reason.to_s.dup.force_encoding(Encoding::UTF_8).scrub.strip
         return text if text.size.between?(1, MAX_REASON)
 
-        raise ArgumentError, "a maintenance needs a --reason of at most #{MAX_REASON} characters"
+        raise ArgumentError, "#{rule} a --reason of at most #{MAX_REASON} characters"
       end
 
       def duration(ends_at)

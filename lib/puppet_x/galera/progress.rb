@@ -49,14 +49,23 @@ module PuppetX
 
       # Why no agent run starts there by itself
       def hint(member)
-        return '' if NEEDS_NOTHING.include?(member['health']) && !member['run'] && !unwatched_with_order?(member)
-        return "; its agent is disabled, run 'puppet agent --enable' there" if member['agent'] == 'disabled'
-
-        member['watched'] ? '' : "; it has no watcher, run 'puppet agent -t' there"
+        obstacle = member.fetch('run_obstacle') { known_obstacle(member) } if needs_run?(member)
+        obstacle ? "; #{obstacle}" : ''
       end
 
-      def unwatched_with_order?(member)
-        !member['watched'] && member['planned'] && member['health'] == 'healthy'
+      # Only a member with a watcher is asked for a `run`, and in a rolling restart only when it is next.
+      def needs_run?(member)
+        return member['pause'] != 'confirmed' || member['run'] if member['pause']
+        return true if member['run'] || !NEEDS_NOTHING.include?(member['health'])
+
+        member['planned'] && member['state'] != member['health']
+      end
+
+      # An orchestrator before release 0.4.0 sends no `run_obstacle`.
+      def known_obstacle(member)
+        return "its agent is disabled, run 'puppet agent --enable' there" if member['agent'] == 'disabled'
+
+        "it has no watcher, run 'puppet agent -t' there" unless member['watched']
       end
     end
   end

@@ -16,7 +16,7 @@ module PuppetX
 
       # One of the `clusters` of ClusterStatus.
       def to_h
-        @overview.slice('cluster', 'health', 'state', 'size', 'decisions')
+        @overview.slice('cluster', 'health', 'state', 'size', 'paused', 'decisions')
                  .merge('waits_for' => @overview['waits'].map { |wait| wait['text'] },
                         'doubts' => @overview['problems'].map { |problem| doubt(problem) },
                         'problems' => @overview['problems'].map { |one| one.slice('member', 'text', 'detail', 'next') },
@@ -29,7 +29,7 @@ module PuppetX
 
       def member(told)
         told.slice('certname', 'resource', 'role', 'plan', 'state', 'position', 'old_position', 'replication', 'run',
-                   'planned')
+                   'planned', 'run_obstacle')
             .merge('seen' => time(told['heard_ms'])&.iso8601)
       end
 
