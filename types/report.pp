@@ -18,6 +18,7 @@
 # `components`, `kept_copies`, `verdict`, `rebuilt`, `release`, `needs_upgrade`, `restore`: see `galera_observe`.
 # `unkept`: why its data could not be kept aside at the last attempt to replace it, and for which `Galera::Rebuild`.
 # `order`: the id of the `Galera::Order` that it has done.
+# `unreachable`: the members, by certname, that it could not reach lately, while its server waits to merge with them.
 type Galera::Report = Struct[{
   round                      => Optional[Integer],
   boot_id                    => String[1],
@@ -43,6 +44,7 @@ type Galera::Report = Struct[{
   Optional[beginning]        => Optional[String[1]],
   Optional[started_by]       => Optional[String],
   Optional[companions]       => Optional[Array[String]],
+  Optional[unreachable]      => Optional[Array[String]],
   Optional[own_seqno]        => Optional[Integer],
   Optional[invocation]       => Optional[String],
   Optional[shared]           => Optional[Galera::Shared],

@@ -37,6 +37,7 @@ Puppet::Type.newtype(:galera_observe) do
     | `data_found` | where it is: folders and tables such as `shop` and `mysql/customers`, at most five, or why it is not known; else empty |
     | `last_view` | the number of members in the last Primary component, if Galera has saved it and may restore it; undef after a clean stop |
     | `companions` | Galera's names of the members of the last Primary component, this node first; or undef |
+    | `unreachable` | those of `peers` that this node cannot reach; empty while the server is Primary or receives a state transfer |
     | `snapshot` | SHA-256 of the snapshot installed by `db_snapshot_install`, or undef |
     | `transfer_interrupted` | whether a state transfer was interrupted |
     | `needs_transfer` | whether the stopped server's data is complete, but may only join by a full state transfer: it died during DDL, or has rows that the others lack |
@@ -98,6 +99,12 @@ Puppet::Type.newtype(:galera_observe) do
   newparam(:wsrep_provider) do
     desc 'The expected path of the Galera library.'
     validate { |value| PuppetX::Galera::Parameters.check_absolute_path('wsrep_provider', value) }
+  end
+
+  newparam(:peers) do
+    desc "Host names, IPv4 or IPv6 addresses of the other members, to try on Galera's port. Default: none."
+    defaultto []
+    munge { |value| PuppetX::Galera::Parameters.addresses(value) }
   end
 
   newparam(:settled) do

@@ -5,6 +5,7 @@ require_relative '../../../puppet_x/galera/emergency/record'
 require_relative '../../../puppet_x/galera/gate/local_tables'
 require_relative '../../../puppet_x/galera/machine'
 require_relative '../../../puppet_x/galera/next_datadir'
+require_relative '../../../puppet_x/galera/peer_probe'
 require_relative '../../../puppet_x/galera/places'
 require_relative '../../../puppet_x/galera/reach'
 require_relative '../../../puppet_x/galera/restore/swap'
@@ -24,6 +25,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
     ended = end_of_server(seen)
     seen.merge('run' => PuppetX::Plan::RunId.of(resource.catalog), 'ended' => ended,
                'nobody_reached' => PuppetX::Galera::StartWatch.nobody_reached?(ended),
+               'unreachable' => unreachable(seen),
                'datadir' => datadir.path, 'error_log' => server.error_log, 'emergency' => emergency,
                'own_sync_binlog' => PuppetX::Galera::BinlogSync.new(server).set_by_user?,
                'stunnel' => !PuppetX::Galera::Command.which('stunnel').nil?, **places)
@@ -64,6 +66,12 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
     marks.note_verdict(verdict)
   rescue SystemCallError => e
     Puppet.warning("#{resource.ref}: cannot record that Galera has rejected the data: #{e.message}")
+  end
+
+  def unreachable(seen)
+    return [] if resource[:peers].empty? || seen['cluster_status'] == 'Primary' || being_sent_data?
+
+    PuppetX::Galera::PeerProbe.new(PuppetX::Plan::RunId.of(resource.catalog)).unreachable(resource[:peers])
   end
 
   def emergency
