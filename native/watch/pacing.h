@@ -19,7 +19,7 @@ class Pacing {
   // not all members of all clusters run in the same moment.
   Pacing(std::chrono::seconds interval, std::function<double()> chance);
 
-  // The earliest time for a run that this is the reason for.
+  // The earliest time for a run that this is the reason for. Each reason has a back-off of its own.
   [[nodiscard]] Time next(const std::string& reason, Time now);
   void satisfied() { noticed_ = {}; }   // nothing is asked for
   void helped();                        // because what was done before helped: the next reason is a new one

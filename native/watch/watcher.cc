@@ -14,6 +14,7 @@
 #include "watch/observer.h"
 #include "watch/pacing.h"
 #include "watch/puppet_agent.h"
+#include "watch/run_conditions.h"
 #include "watch/teller.h"
 
 namespace plan::watch {
@@ -38,7 +39,8 @@ struct Watcher::State {
   State(Card given, const std::string& name, const WatcherSettings& settings)
       : card(std::move(given)), runs_file(settings.runs + "/" + name + ".runs"), agent_runs(settings.agent_runs),
         observer(card, settings.released, settings.components, settings.status),
-        pacing(card.agent.interval, chance()), teller(card, [this] { alarm.ring(); }) {}
+        pacing(card.agent.interval, chance()), conditions(settings.unreachable),
+        teller(card, [this] { alarm.ring(); }) {}
 
   const Card card;
   const std::string runs_file;
@@ -56,6 +58,7 @@ struct Watcher::State {
   // The thread's
   Observer observer;
   Pacing pacing;
+  RunConditions conditions;
   Teller teller;
   AgentState agent = AgentState::idle;
   Clock::time_point agent_changed{};
@@ -128,6 +131,7 @@ void Watcher::State::look() {
   }
   if (blind.over()) say(Level::info, "the state of " + card.service + " is known again");
   note_agent(found->agent);
+  conditions.observe(*found);
   teller.tell(*found);
   seen = *found;
   seen_at = looked;
@@ -137,6 +141,7 @@ void Watcher::State::note_agent(AgentState now) {
   if (now == agent) return;
   if (agent == AgentState::running) {
     pacing.ended(Clock::now());
+    conditions.run_ended();
     own_run = false;
     counted = false;
   }
@@ -168,8 +173,9 @@ Watcher::Clock::time_point Watcher::State::start_agent_when_due() {
                              "('puppet agent -t' shows why): " + reason);
     return Clock::time_point::max();
   }
-  const auto due = pacing.next(reason, now);
+  const auto due = pacing.next(reason + conditions.fingerprint(), now);
   if (due > now + kPeriod) {
+    conditions.probe();
     idle.say(Level::info, "an agent run is needed, but is delayed because of recent runs ('puppet agent -t' starts one now): " + reason);
   }
   if (now >= due) start_agent(reason, now);
@@ -179,7 +185,7 @@ Watcher::Clock::time_point Watcher::State::start_agent_when_due() {
 // Whoever started it. Written down at once: a crash of this program must not make it forget.
 void Watcher::State::count_run(const std::string& reason, Clock::time_point now) {
   if (std::exchange(counted, true)) return;
-  pacing.began(reason, now);
+  pacing.began(reason + conditions.fingerprint(), now);
   save();
 }
 
@@ -193,6 +199,7 @@ void Watcher::State::start_agent(const std::string& reason, Clock::time_point no
   say(Level::info, "an agent run begins, because the orchestrator asks for it: " + reason);
   note_agent(AgentState::running);
   own_run = true;
+  idle.over();
 }
 
 void Watcher::State::restore() {

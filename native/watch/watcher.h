@@ -19,6 +19,7 @@ struct WatcherSettings {
   std::string components = {};                                // the file that records Primary components
   std::string status = {};                                    // the directory of the status files
   bool agent_runs = true;                                     // are any to be started?
+  std::string unreachable = "/run/galera-member/unreachable"; // the members that the last agent run could not reach
 };
 
 class Watcher {

@@ -46,7 +46,8 @@ class WatcherTest : public testing::Test {
   std::string disabled_ = directory_.file("disabled");
   std::string catalog_;
   WatcherSettings settings_{.released = directory_.file("released"), .runs = directory_.path(),
-                            .components = directory_.file("components.json"), .status = directory_.file("status")};
+                            .components = directory_.file("components.json"), .status = directory_.file("status"),
+                            .unreachable = directory_.file("unreachable")};
   FakeOrchestrator orchestrator_;
   FakeSystemd systemd_;
 };
@@ -97,6 +98,20 @@ TEST_F(WatcherTest, StartsOneAgentRunWhenAskedForIt) {
   await("agent", "idle");
   orchestrator_.next_call();   // a word later nothing has begun: the run did not help
   EXPECT_EQ(systemd_.started().size(), 1U);
+}
+
+TEST_F(WatcherTest, EndsItsBackOffOnceWhenAnUnreachableMemberAnswers) {
+  const std::string url = orchestrator_.card().orchestrator;   // its port stands in for that of Galera
+  orchestrator_.ask_for_run("it may start the cluster");
+  const auto watching = watcher();
+  await("agent", "running");
+  std::ofstream(settings_.unreachable) << "run-1 " << url.substr(url.rfind(':') + 1) << " localhost\n";
+  systemd_.end_of(systemd_.started().back().unit);
+  const auto ended = await("agent", "idle");
+  EXPECT_LT(await("agent", "running") - ended, seconds(15));
+  systemd_.end_of(systemd_.started().back().unit);
+  for (int i = 0; i < 3; ++i) await("agent", "idle");
+  EXPECT_EQ(systemd_.started().size(), 2U);
 }
 
 TEST_F(WatcherTest, StartsARunOnlyWhenItsCatalogIsStored) {
