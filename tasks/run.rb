@@ -20,6 +20,8 @@ class GaleraTask
     'stop' => -> { change(:stop, [], 'timeout') },
     'restart' => -> { change(:restart, [*@member], 'timeout', 'reboot', 'cancel') },
     'maintenance' => -> { change(:maintenance, [@member, switch], 'timeout', 'reason', 'for', 'until') },
+    'rebuild' => -> { change(:rebuild, [@member], 'timeout', 'from', 'discard', 'cancel') },
+    'open_copy' => -> { invoke(:open_copy, [*@parameters['directory']], options('close', 'service')) },
     'backup' => -> { job(:backup, 'timeout', 'title') },
     'backups' => -> { backups },
     'statements' => -> { on_member(:statements, 'around', 'within', 'match', 'transactions', 'limit') },

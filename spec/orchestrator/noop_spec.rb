@@ -36,6 +36,10 @@ RSpec.describe '--noop' do
       [:maintenance, [cluster, db3, 'on'], { reason: 'disks', yes: true }, dry_run],
       [:maintenance, [cluster, db3, 'off'], { yes: true }, dry_run],
       [:members, [], {}, /#{db3}/],
+      [:open_copy, [], {}, /private server on .*diverged-1\n#{dry_run}/, :keep_copy],
+      [:open_copy, [], { close: true }, dry_run],
+      [:rebuild, [cluster, db3], { discard: true, yes: true }, /only it has are lost\n#{dry_run}/],
+      [:rebuild, [cluster, db3], { cancel: true, yes: true }, dry_run],
       [:restart, [cluster], { yes: true }, /^to do it: leave out --noop\z/],
       [:restart, [cluster], { cancel: true, yes: true }, dry_run],
       [:restore, [cluster], { yes: true, timeout: '0' }, /\Arestores backup B1.*#{dry_run}/m, :answer_preview],
@@ -122,6 +126,11 @@ RSpec.describe '--noop' do
 
   define_method(:answer_preview) do
     allow_any_instance_of(galera::ClusterJob).to receive(:result).and_return('target' => { 'backup' => 'B1' })
+  end
+
+  def keep_copy
+    %w[data data.diverged-1].each { |folder| write("#{folder}/ibdata1", 'rows') }
+    allow(server).to receive(:datadir).and_return("#{directory}/data")
   end
 
   def leave_copy

@@ -23,7 +23,7 @@ class FakeMember < ScriptedMember
 
   def join
     published = { cluster: ReusableDaemon::TITLE, host: @certname, address: "192.0.2.#{@certname[/\d+/]}",
-                  desired_role: 'any', ip_versions: 'ipv4', drain_timeout: 30 }
+                  desired_role: 'any', ip_versions: 'ipv4', drain_timeout: 30, replace_without_copy: false }
     exchange(kind: 'join', name: '', value: published)
   end
 

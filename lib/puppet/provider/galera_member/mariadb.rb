@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../../../puppet_x/galera/background/status_file'
 require_relative '../../../puppet_x/galera/gate/clearance'
 require_relative '../../../puppet_x/galera/machine'
 require_relative '../../../puppet_x/galera/outside'
@@ -125,6 +126,7 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
     gate = clearance
     hold if gate.needed?
     gate.grant
+    PuppetX::Galera::Background::StatusFile.new('findings').remove if marks.diverged?
     return unless resource[:rebuild]
 
     PuppetX::Galera::Outside.new(datadir).clear

@@ -3,12 +3,9 @@
 require 'fileutils'
 require 'shellwords'
 require_relative '../../plan/noop_actions'
-require_relative '../account'
-require_relative '../command'
 require_relative '../durable'
 require_relative '../server'
-require_relative '../server_program'
-require_relative '../snapshot/private_client'
+require_relative '../snapshot/server_unit'
 require_relative 'preparation'
 require_relative 'target'
 
@@ -21,9 +18,6 @@ module PuppetX
         UNIT = 'galera-copy.service'
         # Names the copy's directory. Nothing else is ever removed.
         RECORD = '/var/lib/galera-member/copy'
-        SOCKET = 'copy.sock'
-        LONGEST_SOCKET = 107
-        START_TIMEOUT = 600
         REMOVE = 'puppet galera restore_copy --remove'
 
         def self.text(result)
@@ -48,6 +42,7 @@ module PuppetX
 
         def initialize(record: RECORD)
           @record = record
+          @unit = Snapshot::ServerUnit.new(UNIT, 'Restored copy of the Galera data')
         end
 
         # +request+: see Target.resolve. +directory+: by default beside the data directory.
@@ -57,7 +52,7 @@ module PuppetX
             target = Target.resolve(repository, request)
             restore(Preparation.new(repository, target, progress), directory, repository.config.user)
             { 'target' => target.to_h.slice(*%w[backup state_uuid seqno position time transactions notes]),
-              'directory' => directory, 'socket' => File.join(directory, SOCKET) }
+              'directory' => directory, 'socket' => File.join(directory, Snapshot::ServerUnit::SOCKET) }
           end
         end
 
@@ -107,8 +102,8 @@ module PuppetX
           problem = if File.exist?(directory) || File.symlink?(directory) then 'exists'
                     elsif !File.directory?(parent) then 'is in a directory that does not exist'
                     elsif "#{File.realpath(parent)}/".start_with?("#{datadir}/") then 'is inside the data directory'
-                    elsif File.join(directory, SOCKET).bytesize > LONGEST_SOCKET then 'is too long for a socket'
-                    elsif directory.match?(/[$%]|[[:cntrl:]]/) then 'has a character that systemd would expand'
+                    else
+                      Snapshot::ServerUnit.obstacle(directory)
                     end
           problem ? raise(Error.new("#{directory} #{problem}", 'choose another one with --directory')) : directory
         end
@@ -116,44 +111,19 @@ module PuppetX
         def restore(preparation, directory, user)
           Durable.write(@record, directory, mode: 0o600)
           preparation.into(directory)
-          start(directory, user, preparation.server_options(directory))
+          @unit.start(directory, user, preparation.server_options(directory))
           started = true
         ensure
           discard unless started
         end
 
-        def start(directory, user, options)
-          socket = File.join(directory, SOCKET)
-          systemd('systemd-run', "--unit=#{UNIT}", '--collect', '--description=Restored copy of the Galera data',
-                  '--property=OOMScoreAdjust=500', '--', *Account.command_as(user), ServerProgram.path,
-                  "--datadir=#{directory}", "--socket=#{socket}", "--pid-file=#{directory}/copy.pid", *options)
-          deadline = Command.monotonic + START_TIMEOUT
-          until File.socket?(socket)
-            unless active? && Command.monotonic < deadline
-              raise Error.new('the private server did not start', "check 'journalctl -u #{UNIT}'")
-            end
-
-            Kernel.sleep(Snapshot::PrivateServer::POLL * 5)
-          end
-          Snapshot::PrivateClient.new(socket, timeout: START_TIMEOUT).query('DO 0')
-        end
-
         # Returns the directory, or nil.
         def discard
           directory = recorded or return
-          systemd('systemctl', 'stop', UNIT) if active?
+          @unit.stop
           FileUtils.rm_r(directory) if File.exist?(directory)
           Durable.unlink(@record)
           directory
-        end
-
-        def active?
-          Command.run('systemctl', 'is-active', '--quiet', UNIT).ok?
-        end
-
-        def systemd(*command)
-          result = Command.run(*command, timeout: START_TIMEOUT)
-          raise Error, "#{command.first}: #{result.complaint}" unless result.ok?
         end
       end
     end

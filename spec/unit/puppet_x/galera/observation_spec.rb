@@ -13,7 +13,7 @@ RSpec.describe PuppetX::Galera::Observation do
   let(:datadir) { PuppetX::Galera::Datadir.new(File.join(directory, 'mysql')) }
   let(:state) { PuppetX::Galera::MemberState.new(File.join(directory, 'state'), File.join(directory, 'run')) }
   let(:unit) { instance_double(PuppetX::Galera::Unit, name: 'mariadb.service', look: look, start_position: nil) }
-  let(:server) { instance_double(PuppetX::Galera::Server, command: command, coordinator_log: nil) }
+  let(:server) { instance_double(PuppetX::Galera::Server, command: command, coordinator_log: nil, error_log: 'none') }
   let(:command) { instance_double(PuppetX::Galera::ServerCommand, program: File.join(directory, 'mariadbd')) }
   let(:look) { PuppetX::Galera::Unit::Look.new(active_state: 'inactive', main_pid: 0, job: false, restarts: 0) }
   let(:uuid) { 'e3c2ec68-e68e-11f1-bda3-a7f5841afcbc' }
