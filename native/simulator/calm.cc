@@ -113,6 +113,21 @@ bool Calm::end_awaited_maintenance(WorldState& state) {
   return false;
 }
 
+// Only a tied vote, or a lack of room, may need that.
+bool Calm::rebuild_as_advised(WorldState& state) {
+  const std::string waits = world_.waits_for(state);
+  for (std::uint8_t i = 0; i < state.servers.size(); ++i) {
+    const std::string command = "'puppet galera rebuild cluster_1 " + Servers::certname(i);
+    if (waits.find(command) == std::string::npos) continue;
+    const bool discard = waits.find(command + " --discard") != std::string::npos;
+    if (!discard && state.servers.of(i).verdict == Server::Verdict::outvoted) {
+      faults_.push_back({"vote", "an operator has to choose, though a majority has decided", world_.describe(state)});
+    }
+    return world_.command(state, {Kind::rebuild, i, static_cast<std::uint8_t>(discard)}, faults_);
+  }
+  return false;
+}
+
 std::optional<Fault> Calm::look(const WorldState& from) {
   if (told_ || from.servers.is_split_by_consent()) return std::nullopt;
   WorldState state = from;
@@ -162,7 +177,7 @@ std::optional<Fault> Calm::go(WorldState& state) {
       continue;
     }
     ends_well = ends_well || whole_rounds == 2;
-    if (whole_rounds > 0 || ends_well || end_awaited_maintenance(state)) continue;
+    if (whole_rounds > 0 || ends_well || end_awaited_maintenance(state) || rebuild_as_advised(state)) continue;
     const bool ambiguous = state.servers.last_component_is_ambiguous();
     const bool named = exclude_by_galera_name(state);
     if (named ? ambiguous : !help(state)) continue;

@@ -34,6 +34,7 @@ class Calm {
   [[nodiscard]] bool exclude_by_galera_name(WorldState& state);
   [[nodiscard]] bool help(WorldState& state);
   [[nodiscard]] bool end_awaited_maintenance(WorldState& state);
+  bool rebuild_as_advised(WorldState& state);
   void end_orders(WorldState& state);
   [[nodiscard]] Members switched_off(const WorldState& state) const;
   [[nodiscard]] bool whole(const WorldState& state) const;

@@ -21,6 +21,7 @@ constexpr std::string_view kUsage = R"(plan-simulator --explore: every course of
 
   plan-simulator --explore [--members N] [--formed 1] [--outages N] [--cuts N] [--exclusions N] [--losses N]
                  [--disks N] [--forgets N] [--ddls N] [--splits N] [--restores N] [--kills N] [--transfers N]
+                 [--votes N] [--rebuilds N]
                  [--maintenances N] [--stops N] [--restarts N] [--lines N] [--emergencies N] [--joins N]
                  [--breaks N] [--delays N] [--surprises N] [--pauses N] [--rows N] [--runs N] [--minutes N] [--states N] [--findings N] [--save PREFIX] [--compare 1] [--orders 1] [--module DIR]
   plan-simulator --explore --replay FILE [--module DIR]
@@ -36,6 +37,8 @@ constexpr std::string_view kUsage = R"(plan-simulator --explore: every course of
   --disks N       a member that is off gets an empty disk (default 0)
   --forgets N     a member that is off has lost what its plan knew, and still has its data (default 0)
   --ddls N        power fails everywhere during DDL, which all members or only one have begun (default 0)
+  --votes N       Galera finds a member inconsistent, which may have no room for a copy (default 0)
+  --rebuilds N    an operator rebuilds a member (default 0)
   --splits N      a cut-off member of three is made Primary with pc.bootstrap, takes a row and loses power (default 0)
   --restores N    all servers are stopped, and a backup is restored on one (default 0)
   --kills N       a server is stopped, is killed or leaves the cluster, and its machine stays up (default 0)

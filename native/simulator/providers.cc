@@ -1,5 +1,7 @@
 #include "simulator/providers.h"
 
+#include <algorithm>
+
 #include <boost/json/serialize.hpp>
 
 #include "base/assert.h"
@@ -42,10 +44,21 @@ std::uint32_t Providers::apply(Servers& servers, const std::vector<Value>& resou
 
 Value Providers::observe(Servers& servers, std::size_t i, Name run) const {
   const Value seen = servers.observe(i, run);
-  if (servers.of(i).emergency == 0) return seen;
+  const Server& one = servers.of(i);
+  if (one.emergency == 0 && one.verdict == Server::Verdict::none && one.rebuilt == 0) return seen;
   values::HashBuilder data;
   for (const values::HashEntry& entry : seen.as_hash().entries) data.set(entry.key, entry.value);
-  return data.set("emergency", emergencies_.at(servers.of(i).emergency - 1U)).build();
+  if (one.emergency != 0) data.set("emergency", emergencies_.at(one.emergency - 1U));
+  if (one.verdict != Server::Verdict::none) data.set("verdict", Value::string(one.verdict == Server::Verdict::tied ? "tied" : "outvoted"));
+  if (one.rebuilt != 0) data.set("rebuilt", Value::string(rebuilds_.at(one.rebuilt)));
+  return data.build();
+}
+
+Gate Providers::gate_of(const std::string& keep, const std::string& rebuild) {
+  const auto number = std::find(rebuilds_.begin(), rebuilds_.end(), rebuild) - rebuilds_.begin();
+  PLAN_ASSERT(number < UINT8_MAX);
+  if (number == std::ssize(rebuilds_)) rebuilds_.push_back(rebuild);
+  return {keep == "never" ? Gate::Keep::never : keep == "if_possible" ? Gate::Keep::if_possible : Gate::Keep::always, static_cast<std::uint8_t>(number)};
 }
 
 void Providers::write_emergency(Server& server, const Value& record) {
@@ -108,7 +121,7 @@ Servers::Result Providers::apply_one(Servers& servers, const values::ResourceObj
                                  text("new_history") == "true", members_in(text("peers"))}, node, dies);
   }
   if (resource.type == "Galera_member") {
-    return servers.join(i, text("restart") == "true", text("full_transfer") == "true", node);
+    return servers.join(i, text("restart") == "true", text("full_transfer") == "true", node, gate_of(text("keep"), text("rebuild")));
   }
   const auto members = [&text] { return static_cast<std::size_t>(std::stoul(text("members"))); };
   const bool outdated = !text("run").empty() && text("run") != run.text(Thing::run);

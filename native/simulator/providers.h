@@ -37,7 +37,10 @@ class Providers {
 
   void forget_settled(Server& server, const std::string& ids);
 
+  [[nodiscard]] Gate gate_of(const std::string& keep, const std::string& rebuild);
+
   explore::Seen cases_, texts_, emergency_numbers_;
+  std::vector<std::string> rebuilds_{""};            // their ids, by number
   std::vector<values::Value> emergencies_;           // by number, from 1 on
   std::vector<Outcome> outcomes_;                    // by case
   std::unordered_map<std::uint32_t, std::vector<engine::ResourceResult>> results_;

@@ -177,7 +177,7 @@ void Servers::be_born(std::size_t i, bool new_history) {
   if (split_) return;
   left_out_ &= static_cast<Members>(~only(i));
   if (component() != 0) wrong("a second cluster is started beside one that runs");
-  if (one.interrupted) wrong("the cluster is started from an interrupted transfer");
+  if (one.interrupted && !(new_history && one.history != 0)) wrong("the cluster is started from an interrupted transfer");
   one.own_seqno = one.seqno;
   count_start(i);
   if (one.history == 0) {
@@ -197,12 +197,18 @@ void Servers::be_born(std::size_t i, bool new_history) {
     one.other_rows = false;
     if (new_history) one.history = ++births_;
   }
-  one.gives_up_all = one.in_ddl = one.forced = one.restored = one.wanted = one.interrupted = false;
+  if (one.gives_up_all) one.rebuilt = 0;
+  one.verdict = Server::Verdict::none;
+  one.last_copy = one.gives_up_all = one.in_ddl = one.forced = one.restored = one.wanted = one.interrupted = false;
   enter(i, only(i));
 }
 
-Servers::Result Servers::join(std::size_t i, bool restart, bool full_transfer, Name node) {
+Servers::Result Servers::join(std::size_t i, bool restart, bool full_transfer, Name node, const Gate& gate) {
   Server& one = all_[i];
+  if (gate_refuses(i, full_transfer, gate)) {
+    one.released = one.released && one.phase != Server::Phase::stopped;
+    return {HashBuilder().set("failed", Value::boolean(true)).set("unkept", Value::string("no room")).build(), false, "no room"};
+  }
   if (restart && synced(i)) {
     const int others = std::popcount(static_cast<Members>(one.peers & ~only(i)));
     if (std::popcount(component()) <= others) return outcome(i, "", false, false, "");
@@ -214,7 +220,7 @@ Servers::Result Servers::join(std::size_t i, bool restart, bool full_transfer, N
   one.released = true;
   const bool starts = one.phase == Server::Phase::stopped;
   if (starts) {
-    one.gives_up_all = one.gives_up_all || full_transfer;
+    pass_gate(i, full_transfer, gate);
     one.forced = false;
     begin(i, node);
     if (reaches(i) || one.last_view != 0) take_data(i);
@@ -293,6 +299,7 @@ void Servers::take_data(std::size_t i) {
   const Server& donor = all_.at(static_cast<std::size_t>(std::countr_zero(component())));
   if (one.history == donor.history && one.seqno > acknowledged_) one.gives_up_all = true;      // Galera does not let it in otherwise
   if (one.history != 0 && one.history != donor.history && !one.given_up && (given_up_ >> one.history & 1U) == 0) wrong("data of another history is replaced");
+  if (one.last_copy) wrong("rows that may be nowhere else are replaced without a copy");      // Galera may always choose a full transfer
   if (one.wanted) wrong("a restored backup is overwritten");
   if (transfer_ != Transfer::instant) return begin_transfer(i);
   finish_join(i);
@@ -546,6 +553,7 @@ void Servers::write(Key& key) const {
     const Server& one = all_[i];
     key.put(static_cast<std::uint8_t>(one.installed | one.released << 1 | one.gives_up_all << 2 | one.other_rows << 3 | one.up << 4 | one.given_up << 5),
             static_cast<std::uint8_t>(one.in_ddl | one.forced << 1 | one.restored << 2 | one.wanted << 3 | one.interrupted << 4 | one.emptied << 5 | one.drained << 6),
+            static_cast<std::uint8_t>(one.last_copy | one.no_room << 1 | one.chosen << 2 | one.may_discard << 3), one.verdict, one.rebuilt,
             one.starts, one.phase, one.history, one.seqno, one.own_seqno, one.peers, one.last_view, one.config, one.grant, one.emergency,
             one.disk, one.synced_as, one.node, one.started_by, one.boot, one.companions);
   }

@@ -32,6 +32,12 @@ struct Server {
   bool emptied = false;                              // its data directory has no databases of users
   bool given_up = false;                             // an operator goes on without all that is on this disk
   bool drained = false;                              // proxies send it no clients
+  enum class Verdict : std::uint8_t { none, outvoted, tied };
+  Verdict verdict = Verdict::none;                   // why Galera has rejected the data
+  bool last_copy = false;                            // it may have rows that are nowhere else
+  bool no_room = false;                              // for a copy
+  bool chosen = false, may_discard = false;          // an operator has ordered a rebuild; one without a copy
+  std::uint8_t rebuilt = 0;                          // the id of its last rebuild, by its number in Providers
   std::uint8_t starts = 0;                           // of its server, if they are counted
   std::uint8_t history = 0;                          // its state UUID, by number; 0: none
   std::int8_t seqno = -1;
@@ -48,8 +54,15 @@ struct Server {
   Name boot;
 
   // The unit is enabled, and nothing holds it.
-  [[nodiscard]] bool starts_at_boot() const { return installed && released && config != 0 && !forced; }
+  [[nodiscard]] bool starts_at_boot() const { return installed && released && config != 0 && !forced && verdict == Verdict::none; }
   [[nodiscard]] bool joins() const { return phase == Phase::starting || phase == Phase::receiving; }
+};
+
+// The attributes of Galera_member that say how data is kept aside.
+struct Gate {
+  enum class Keep : std::uint8_t { always, if_possible, never };
+  Keep keep = Keep::always;
+  std::uint8_t rebuild = 0;
 };
 
 class Servers {
@@ -82,7 +95,7 @@ class Servers {
   [[nodiscard]] values::Value observe(std::size_t i, Name run);
   // `node`: what Galera calls it after this start. `dies`: power goes when the grant is spent, and nothing is started.
   Result bootstrap(std::size_t i, const Grant& grant, Name node, bool dies = false);
-  Result join(std::size_t i, bool restart, bool full_transfer, Name node);
+  Result join(std::size_t i, bool restart, bool full_transfer, Name node, const Gate& gate = {});
   // These do nothing while there is an obstacle. `members`: how many the Primary component must have.
   Result drain(std::size_t i, std::size_t members);
   Result stop_and_hold(std::size_t i, std::size_t members);
@@ -101,6 +114,9 @@ class Servers {
   void begin_ddl(Members whom);                      // just before the power fails
   void force_primary(std::size_t i);                 // as it is found afterwards: it was Primary alone, and took a row
   void restore(std::size_t i, bool with_traces);     // stops all servers first
+  void vote_out(std::size_t i, bool has_room);
+  void report_tie(Members parked);                   // the cluster knows that these may have the loser's rows
+  void allow_replacement(std::size_t i, bool discard);
   void make_empty(std::size_t i);                    // an operator moves the data away
   // These have it on their disks, the others of the component a while later.
   void write_row(Members first);
@@ -156,6 +172,8 @@ class Servers {
   void be_born(std::size_t i, bool new_history);
   void be_in_view(Members view);
   void enter(std::size_t i, Members view);
+  [[nodiscard]] bool gate_refuses(std::size_t i, bool full_transfer, const Gate& gate) const;
+  void pass_gate(std::size_t i, bool full_transfer, const Gate& gate);
   void heal();
   void take_data(std::size_t i);
   void begin_transfer(std::size_t i);

@@ -81,6 +81,7 @@ void SmallWorld::add_trouble(const WorldState& state, std::vector<Move>& all) co
     }
     if (left.ddls > 0 && Servers::has(there, i)) all.push_back({Kind::ddl, i, 1});
     if (left.splits > 0 && std::popcount(there) > 2) all.push_back({Kind::split, i});
+    if (left.votes > 0 && Servers::has(there, i) && there != Servers::only(i)) all.insert(all.end(), {{Kind::vote, i}, {Kind::vote, i, 1}});
     if (left.restores > 0 && std::popcount(there) == bounds_.members) all.insert(all.end(), {{Kind::restore, i}, {Kind::restore, i, 1}});
     if (left.kills > 0 && state.servers.of(i).phase != Server::Phase::stopped) {
       all.insert(all.end(), {{Kind::end_server, i}, {Kind::end_server, i, 1}, {Kind::end_server, i, 2}});
@@ -104,7 +105,7 @@ void SmallWorld::add_trouble(const WorldState& state, std::vector<Move>& all) co
 bool SmallWorld::is_trouble(const Move& move) {
   using Kind = Move::Kind;
   constexpr std::array kTrouble{Kind::write, Kind::outage, Kind::cut, Kind::cut_after, Kind::cut_within, Kind::exclude, Kind::lose_store, Kind::lose_disk, Kind::forget,
-                                Kind::ddl, Kind::split, Kind::restore, Kind::end_server, Kind::slow_transfer};
+                                Kind::ddl, Kind::split, Kind::restore, Kind::end_server, Kind::slow_transfer, Kind::vote};
   return is_break(move) || is_command(move) || std::find(kTrouble.begin(), kTrouble.end(), move.kind) != kTrouble.end();
 }
 

@@ -25,6 +25,11 @@ engine::Ordered command_of(const Move& move) {
             HashBuilder().set("member", Value::string(member)).set("reason", Value::string("new disks")).build(),
             "operator"};
   }
+  if (move.kind == Kind::rebuild) {
+    const Value discard = Value::boolean(move.variant != 0);
+    return {"rebuild_requests", HashBuilder().set("member", Value::string(member)).set("discard", discard).build(),
+            "operator"};
+  }
   if (move.kind == Kind::end_maintenance) return {"maintenance_requests", request("member", member), "operator"};
   if (move.kind == Kind::restart)
     return {"restart_requests", request("task", move.variant == 0 ? "restart" : "reboot"), "operator"};
@@ -42,6 +47,7 @@ void SmallWorld::add_commands(const WorldState& state, std::vector<Move>& all) c
       all.push_back({Kind::end_maintenance, i});
     else if (state.left.maintenances > 0)
       all.push_back({Kind::maintenance, i});
+    if (state.left.rebuilds > 0) all.push_back({Kind::rebuild, i});
     if (orders.is_to_restart(i)) all.push_back({Kind::cancel_restart});
   }
   if (orders.stop != 0)
@@ -73,6 +79,9 @@ bool SmallWorld::command(WorldState& state, const Move& move, std::vector<explor
     orders.stop = 0;
   } else if (move.kind == Kind::restart) {
     --state.left.restarts;
+  } else if (move.kind == Kind::rebuild) {
+    if (state.left.rebuilds > 0) --state.left.rebuilds;
+    state.servers.allow_replacement(move.member, move.variant != 0);
   }
   orders.confirmed &= orders.out();
   orders.overridden &= orders.out();
@@ -90,6 +99,10 @@ void SmallWorld::note_orders(WorldState& state, std::size_t i, Letter letter) {
   if (!bounds_.any_planned_work()) return;
   Orders& orders = state.orders;
   for (const engine::Message& message : letters_.messages(letter)) {
+    const Value* verdict = field(&message.value, "verdict");
+    if (verdict != nullptr && values::to_string(*verdict) == "tied" && !state.servers.of(i).chosen) {
+      state.servers.report_tie(orders.maintenance & orders.confirmed);
+    }
     if (message.name == "outlook") {
       orders.sent.at(i) =
           order_number(field(field(field(&message.value, "orders"), setups_[i].identity.certname), "id"));

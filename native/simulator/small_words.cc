@@ -75,6 +75,8 @@ std::string SmallWorld::describe(const WorldState& before, const Move& move) con
       return "all servers are stopped, and " + name + (move.variant == 0 ? " is restored with mariadb-backup" : " gets an older copy and is named by an operator");
     case Kind::end_server: return name + "'s server " + std::array{"is stopped", "is killed", "is killed, and systemd starts it again", "leaves the cluster and runs on"}.at(move.variant);
     case Kind::slow_transfer: return std::string("the next server to join will take a while, with ") + (move.variant == 1 ? "rsync" : "mariabackup");
+    case Kind::vote: return name + " is voted out" + (move.variant == 0 ? "" : ", and has no room for a copy");
+    case Kind::rebuild: return "an operator rebuilds " + name + (move.variant == 0 ? "" : ", and gives up its data");
     case Kind::maintenance: return "an operator puts " + name + " into maintenance";
     case Kind::end_maintenance: return "an operator ends the maintenance of " + name;
     case Kind::stop: return "an operator stops the cluster";

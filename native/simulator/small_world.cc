@@ -183,6 +183,11 @@ WorldState SmallWorld::after(const WorldState& from, const Move& move, std::vect
       state.servers.restore(i, move.variant == 0);
       if (move.variant != 0) static_cast<void>(order(state, "accepted_losses", i, faults));
       break;
+    case Kind::vote:
+      --state.left.votes;
+      state.servers.vote_out(i, move.variant == 0);
+      break;
+    case Kind::rebuild:
     case Kind::maintenance:
     case Kind::end_maintenance:
     case Kind::stop:

@@ -27,7 +27,7 @@ namespace plan::simulator {
 struct Move {
   enum class Kind : std::uint8_t {
     begin_run, hear, apply, wait, end_run, power_on, go_on, tell, write, catch_up, outage, cut, cut_after, cut_within, exclude, lose_store, lose_disk, start_over, forget,
-    ddl, split, restore, end_server, slow_transfer, maintenance, end_maintenance, stop, start, restart, cancel_restart,
+    ddl, split, restore, end_server, slow_transfer, vote, maintenance, end_maintenance, stop, start, restart, cancel_restart, rebuild,
     prepare, emergency_start, emergency_join           // the variant: whose lines the operator gives, a bit for each
   };
   Kind kind;

@@ -37,6 +37,11 @@ module PuppetX
         work.cancel_restart
       end
 
+      def rebuild(member)
+        refuse_with('--cancel', :from, :discard) if @options[:cancel]
+        work.rebuild(member, @options.slice(:from, :discard, :cancel).transform_keys(&:to_s))
+      end
+
       def stop
         work.stop
       end

@@ -51,6 +51,13 @@ module PuppetX
         submit('restart_requests', nil, 'task' => 'cancel') { nil }
       end
 
+      # +terms+: 'from', 'discard' or 'cancel'. A member that turns clients away can still send or take data.
+      def rebuild(member, terms)
+        away = rows.reject { |row| row['health'] == 'healthy' || row['state'] == 'Primary/Synced' }
+        request = terms.merge('member' => member, 'unavailable' => away.map { |row| row['certname'] })
+        submit('rebuild_requests', member, request) { follow_rebuild(member) unless terms['cancel'] }
+      end
+
       def stop
         submit('stop_requests', nil, true) { wait { |overview| overview['health'] == 'stopped' } }
       end
@@ -109,6 +116,13 @@ module PuppetX
         wait { |overview| overview['members'].any? { |row| row['certname'] == name && yield(row) } }
       end
 
+      # Returns early if the member has no room for its copy, or if somebody has cancelled the rebuild.
+      def follow_rebuild(name)
+        state = ->(now) { now['members'].find { |row| row['certname'] == name }&.fetch('rebuild') }
+        overview = @progress.follow(@patience) { |now| state.call(now) != 'pending' }
+        overview unless state.call(overview) == 'done'
+      end
+
       # Returns early if a member has failed or is late, or if somebody has ended the restart.
       def follow_restarts(task)
         left = remaining(@api.overviews(@cluster, 1).first, task)
@@ -146,8 +160,11 @@ module PuppetX
 
       # The plan knows only what agent runs have reported, and watchers know more.
       def unavailable
-        members = with_puppet_errors { @api.overviews(@cluster, Health.new.max_age).first['members'] }
-        members.reject { |row| row['health'] == 'healthy' }.map { |row| row['certname'] }
+        rows.reject { |row| row['health'] == 'healthy' }.map { |row| row['certname'] }
+      end
+
+      def rows
+        with_puppet_errors { @api.overviews(@cluster, Health.new.max_age).first['members'] }
       end
 
       def checked_reason(reason, rule = 'a maintenance needs')
