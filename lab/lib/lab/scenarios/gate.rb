@@ -5,7 +5,7 @@
 module Lab
   # What these have in common.
   class Scenario
-    ORDERS = 'CREATE OR REPLACE DATABASE gate; USE gate; CREATE TABLE orders (id INT PRIMARY KEY, note TEXT)'
+    GATE_TABLE = 'CREATE OR REPLACE DATABASE gate; USE gate; CREATE TABLE orders (id INT PRIMARY KEY, note TEXT)'
     THOUSAND_ROWS = "INSERT INTO gate.orders SELECT seq, 'acknowledged' FROM gate.seq_1_to_1000"
     COUNT_ORDERS = 'SELECT COUNT(*) FROM gate.orders'
 
@@ -35,14 +35,14 @@ module Lab
     end
 
     def vote_out(machine)
-      gate_sql(machine, "#{ORDERS}; SET wsrep_on = OFF; #{THOUSAND_ROWS}")
+      gate_sql(machine, "#{GATE_TABLE}; SET wsrep_on = OFF; #{THOUSAND_ROWS}")
       machine.try('mariadb', '-e', "UPDATE gate.orders SET note = 'paid' WHERE id = 1")
       wait_for_component(machine, 'Disconnected')
     end
 
     # db1 and db3 have 1,000 rows that db2 has lost. db3 is in maintenance, and db1 loses the vote.
     def tie_a_vote
-      gate_sql(member(1), "#{ORDERS}; #{THOUSAND_ROWS}")
+      gate_sql(member(1), "#{GATE_TABLE}; #{THOUSAND_ROWS}")
       gate_sql(member(2), "#{COUNT_ORDERS}; SET wsrep_on = OFF; TRUNCATE gate.orders")
       planned('maintenance', member(3).certname, 'on', '--reason', 'disks', '--yes')
       gate_sql(member(2), "INSERT INTO gate.orders VALUES (1, 'new')")
@@ -103,7 +103,7 @@ module Lab
 
   Scenario.define('vote-missed', 'a member that cannot apply an incremental transfer keeps its rows') do
     formed_cluster
-    gate_sql(member(3), "#{ORDERS}; SET wsrep_on = OFF; #{THOUSAND_ROWS}")
+    gate_sql(member(3), "#{GATE_TABLE}; SET wsrep_on = OFF; #{THOUSAND_ROWS}")
     member(3).run('systemctl', 'stop', Settings::MARIADB_UNIT)
     gate_sql(member(1), "INSERT INTO gate.orders VALUES (1, 'new')")
     member(3).run('systemctl', 'start', '--no-block', Settings::MARIADB_UNIT)
@@ -122,7 +122,7 @@ module Lab
       planned('rebuild', damaged.certname, '--discard', '--yes')
       expect kept_copies_of(damaged).empty?, '--discard has kept a copy'
 
-      gate_sql(member(1), "#{ORDERS}; SET wsrep_on = OFF; #{THOUSAND_ROWS}")
+      gate_sql(member(1), "#{GATE_TABLE}; SET wsrep_on = OFF; #{THOUSAND_ROWS}")
       without_room(member(1)) do
         expect_databases_untouched { planned('rebuild', member(1).certname, '--yes', exit_code: 2) }
       end
@@ -139,7 +139,7 @@ module Lab
       parameters = { 'wsrep_sst_method' => method, 'wsrep_provider_options' => 'gcache.size=4M' }
       fresh_cluster('member_parameters' => parameters, 'more_packages' => packages)
       expect_ok run_together
-      gate_sql(member(3), "#{ORDERS} ENGINE = MyISAM; #{THOUSAND_ROWS}")
+      gate_sql(member(3), "#{GATE_TABLE} ENGINE = MyISAM; #{THOUSAND_ROWS}")
       member(3).run('systemctl', 'restart', Settings::MARIADB_UNIT)
       expect Dir.glob('var/lib/mysql/{galera-local,.galera}*', base: member(3).disk).empty?, 'a restart has left files'
 

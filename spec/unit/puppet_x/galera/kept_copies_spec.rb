@@ -35,6 +35,29 @@ RSpec.describe PuppetX::Galera::KeptCopies do
     expect(Dir.children(directory)).to eq(['my [data]'])
   end
 
+  it 'has room with 150 GB free of 2 TB' do
+    allow(PuppetX::Galera::Command).to receive(:run).with('stat', any_args).and_return(result('1000000 2000000 150000'))
+    expect([copies.make]).to eq(copies.paths)
+  end
+
+  it 'makes no fourth copy' do
+    %w[1 2 3].each { |time| Dir.mkdir("#{directory}/my [data].diverged-#{time}") }
+    expect { copies.make }.to raise_error(described_class::NotKept, /3 copies already, the oldest in .*-1/)
+  end
+
+  it 'includes the files that lie outside, and lists a copy in another directory until that is removed' do
+    data = "#{directory}/my [data]"
+    FileUtils.mkdir(%w[fast logs kept].map { |name| "#{directory}/#{name}" })
+    %w[fast/a.ibd logs/ib_logfile0].each { |name| File.write("#{directory}/#{name}", 'rows') }
+    File.symlink("#{directory}/fast", "#{data}/linked")
+    File.write("#{data}/shop/b.isl", "#{directory}/fast/a.ibd")
+    path = described_class.new(PuppetX::Galera::Datadir.new(data), server: double(configured: '../logs'),
+                                                                   directory: "#{directory}/kept").make
+    expect(Dir.glob('**/*', base: path)).to match_array(%w[ib_logfile0 linked linked/a.ibd shop shop/b.ibd
+                                                           shop/orders.ibd])
+    expect { FileUtils.rm_r(path) }.to change(copies, :paths).from([%r{/kept/}]).to([])
+  end
+
   context 'when only the reserve of the file system is free' do
     let(:free_blocks) { 100 }
 
