@@ -642,6 +642,7 @@ components:
               watched: {type: boolean, description: whether its watcher runs}
               agent: {type: string, nullable: true}
               run: {type: string, nullable: true, description: why its agent should run now}
+              rebuild: {type: string, nullable: true, description: 'its last rebuild: pending, blocked or done'}
               planned:
                 type: string
                 nullable: true

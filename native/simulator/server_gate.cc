@@ -1,4 +1,4 @@
-// Inconsistency votes in a small world, and the gate that data passes before it is replaced (S31, S32).
+// Inconsistency votes in a small world, and the gate that data passes before it is replaced (S31).
 #include <bit>
 
 #include "simulator/servers.h"
