@@ -126,6 +126,10 @@ class Health {
     }
     page.family("cluster_bootstrapped", "gauge", "1 once the cluster has been bootstrapped.");
     for (const auto& cluster : clusters_) page.sample(cluster.at("bootstrapped") == true ? "1" : "0", {{"cluster", text(cluster.at("cluster"))}});
+    page.family("cluster_paused", "gauge", "1 while an operator has paused the cluster's automation.");
+    for (const auto& cluster : clusters_) {
+      page.sample(cluster.at("paused") == true ? "1" : "0", {{"cluster", text(cluster.at("cluster"))}});
+    }
     page.family("notices", "gauge", "Notices for operators, which do not affect the health.");
     for (const auto& cluster : clusters_) {
       page.sample(std::to_string(cluster.at("notices").as_array().size()), {{"cluster", text(cluster.at("cluster"))}});

@@ -422,11 +422,13 @@ boost::json::value Service::overview(std::string_view title, Instant now, std::c
     troubles.push_back(own_problem(health, "not all members have reported recently", "run 'puppet agent -t' on each"));
   }
   const auto* bootstrapped = answer.as_object().if_contains("bootstrapped");
+  const auto* paused = answer.as_object().if_contains("paused");
   boost::json::value shown = boost::json::object{
       {"cluster", process->declaration.title}, {"plan", process->declaration.plan}, {"revision", std::max(process->revision, process->shown)},
       {"health", health}, {"state", engine.state_name()}, {"size", answer.at("size")},
       {"problems", std::move(troubles)}, {"waits", of_all}, {"members", std::move(members)}, {"decisions", answer.at("decisions")},
       {"notices", notices(answer, now)}, {"backups", backups(answer)},
+      {"paused", paused != nullptr && *paused == true},
       {"bootstrapped", bootstrapped != nullptr && *bootstrapped == true}};
   redact(shown);
   return shown;
