@@ -35,4 +35,10 @@ RSpec.describe Lab::Advice do
     expect(steps('db2.lab.test failed', "  next: run 'puppet agent -t'", 'db3.lab.test is silent'))
       .to eq(['run_agent db2'])
   end
+
+  it 'takes a rebuild without its alternatives, and none that discards data' do
+    rebuild = "heading\n  run 'puppet galera rebuild c db1.lab.test%s'; or 'puppet galera start c'\n"
+    steps = ['', ' --discard'].map { |option| described_class.steps(format(rebuild, option)).map(&:action) }
+    expect(steps).to eq([[:rebuild], [:start]])
+  end
 end

@@ -68,6 +68,10 @@ RSpec.describe Lab::OutageSweep do
       .to match_array(['binary logs', 'arbitrator db3'] + %w[debian11 debian12 debian13 rsync mariabackup])
   end
 
+  it 'draws every circumstance within twenty outages' do
+    expect(plan(seed: 7).first(20).map(&:circumstance)).to match_array(Lab::Outage::CIRCUMSTANCES)
+  end
+
   it 'changes nothing but the platform when one is chosen' do
     expect(plan(seed: 1, platforms: { 'all' => 'openvox' }).map(&:to_s))
       .to eq(plan(seed: 1).map { |outage| outage.to_s.sub(/debian\d+/, 'openvox') })

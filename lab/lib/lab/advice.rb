@@ -16,6 +16,8 @@ module Lab
       stop: /'systemctl stop[^']*'/,
       restart: /'systemctl (?:re)?start[^']*'/,
       empty_datadir: /'mariadb-install-db[^']*'/,
+      rebuild: /'puppet galera rebuild (?![^']*--discard)[^']*'/,
+      end_maintenance: /'puppet galera maintenance [^']* off[^']*'/,
       start: /'puppet galera start[^']*'/,
       run_agent: /'puppet agent -t'/,
       exclude: /'puppet galera exclude[^']*'/,
@@ -31,6 +33,7 @@ module Lab
       ACTIONS.flat_map do |action, pattern|
         paragraphs(status).filter_map do |text|
           command = text[pattern] or next
+          next if action != :rebuild && text.match?(ACTIONS[:rebuild]) # the rest are alternatives to it
           next Step.new(action, [text[GALERA_NAME, 1]]) if action == :exclude && text.match?(GALERA_NAME)
 
           Step.new(action, (command.match?(MEMBER) ? command : text).scan(MEMBER).flatten.uniq)

@@ -1,5 +1,8 @@
 # frozen_string_literal: true
 
+require_relative 'inconsistency'
+require_relative 'outside_client'
+
 module Lab
   # What precedes the faults of a random outage: work that they interrupt, or an administrator's habit.
   class Circumstance
@@ -7,11 +10,14 @@ module Lab
     BACKUP_UNIT = 'forgotten-backup.service'
     SECONDS = 120
     ROWS = 30
+    # Root still gets in through the socket; no application does.
+    BAD_SETTINGS = [{ 'init_connect' => 'SET NAMES misspelt' }, { 'bind-address' => '127.0.0.1' }].freeze
 
     # The agent runs that it started, as threads.
     attr_reader :runs
 
-    def initialize(outage, workload, faults)
+    def initialize(outage, workload, faults, server)
+      @server = server
       @outage = outage
       @workload = workload
       @faults = faults
@@ -36,7 +42,77 @@ module Lab
       end
     end
 
+    # When all machines are back, the mistake is corrected.
+    def correct
+      case @outage.circumstance
+      when :locked_out then servers.each { |machine| set_global(machine, 'init_connect', '') }
+      when :bad_setting
+        @outage.setup.declare(@server.environment, wait: @outage.wait)
+        @runs += start_agents(servers)
+      end
+    end
+
+    # When the cluster is whole again.
+    def clean_up
+      servers.each { |machine| set_weight(machine, 1) } if @outage.circumstance == :weights
+    end
+
     private
+
+    def servers
+      @outage.setup.servers
+    end
+
+    def others
+      servers.reject { |machine| machine.name == @machine.name }
+    end
+
+    def start_agents(machines)
+      machines.map { |machine| Thread.new { AgentRun.new(machine, *AgentRun::BESIDE_WATCHER, shown: false).call } }
+    end
+
+    def set_global(machine, name, value)
+      machine.run('mariadb', '--execute', "SET GLOBAL #{name} = '#{value}'")
+    end
+
+    def set_weight(machine, weight)
+      set_global(machine, 'wsrep_provider_options', "pc.weight=#{weight}")
+      @workload.wait_for_rows(3) # Galera takes one change of weight at a time
+    end
+
+    def long_partition; end
+
+    def maintenance(machine = @machine)
+      @server.machine.run(*@server.machine.puppet, 'galera', 'maintenance', Settings::CLUSTER, machine.certname, 'on',
+                          '--reason', 'disks', '--yes', '--timeout', "#{SECONDS}s")
+      @workload.wait_for_rows(@outage.rows)
+    end
+
+    def vote
+      Inconsistency.outvote(@machine)
+    end
+
+    def tied_vote
+      Inconsistency.tie(@machine) { others.drop(1).each { |machine| maintenance(machine) } }
+    end
+
+    # The subject outweighs all others, or they weigh nothing.
+    def weights
+      return set_weight(@machine, @outage.setup.names.length) if @outage.variant.zero?
+
+      others.each { |machine| set_weight(machine, 0) }
+    end
+
+    def bad_setting
+      @outage.setup.declare(@server.environment, wait: Outage::WAITS.min, settings: BAD_SETTINGS[@outage.variant])
+      @runs = start_agents(servers).each(&:join)
+    end
+
+    # A bad setting that does not come through Puppet. It stays for longer than the status may overlook it.
+    def locked_out
+      servers.each { |machine| set_global(machine, *BAD_SETTINGS.first.first) }
+      sleep OutsideClient::LIMIT_SECONDS + 5
+    end
 
     def ddl
       @workload.start_alter
@@ -53,9 +129,8 @@ module Lab
 
     # The runs put the file back, which notifies the service.
     def rolling_restart
-      servers = @outage.setup.servers
       servers.each { |machine| machine.run('find', '/etc', '-name', '*-extra.cnf', '-delete') }
-      @runs = servers.map { |machine| Thread.new { AgentRun.new(machine, shown: false).call } }
+      @runs = start_agents(servers)
       Shell.wait_until('a member to restart', seconds: SECONDS) { servers.any? { |one| Status.wsrep(one).nil? } }
     end
 
@@ -93,7 +168,7 @@ module Lab
       @machine.drive.save(image)
       @faults.repair(@machine, :freeze)
       @workload.wait_for_rows(ROWS)
-      @runs = [Thread.new { AgentRun.new(@machine, shown: false).call }.join] # it reports its later position
+      @runs = start_agents([@machine]).each(&:join) # it reports its later position
       @machine.shut_down
       @workload.wait_for_rows(ROWS)
       @machine.drive.restore(image)

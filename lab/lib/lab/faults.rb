@@ -36,6 +36,7 @@ module Lab
       when :stop then machine.try('timeout', STOP_SECONDS, 'systemctl', 'stop', unit(machine))
       when :shutdown then machine.shut_down(unit(machine))
       when :partition then Network.attach(machine.name, "rack#{@setup.names.index(machine.name) + 1}")
+      when :no_route then Network.block_routes(machine.name, @setup.names)
       when :full_disk then machine.try('sh', '-c', "fallocate -l #{Disk::BYTES} #{FILLER}; cat /dev/zero >#{FILLER}.2")
       end
     end
@@ -44,6 +45,7 @@ module Lab
       case way
       when :freeze then signal(machine, 'CONT')
       when :partition then Network.attach(machine.name, 'rack0')
+      when :no_route then Network.restore_routes(machine.name)
       when :full_disk then machine.run('rm', '-f', FILLER, "#{FILLER}.2")
       when :cut, :shutdown
         machine.boot

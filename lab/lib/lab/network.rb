@@ -78,6 +78,24 @@ module Lab
       end
     end
 
+    # While the block runs, each of these reaches only the server. Its packets are dropped, or it has no `routes`.
+    def isolate(names, routes: false)
+      routes ? names.each { |name| block_routes(name, names) } : split(*names.map { |name| [name] })
+      yield
+    ensure
+      routes ? names.each { |name| restore_routes(name) } : heal
+    end
+
+    def block_routes(name, others)
+      (others - [name]).each do |other|
+        Shell.run('ip', '-n', namespace(name), 'route', 'replace', 'unreachable', Settings.address(other))
+      end
+    end
+
+    def restore_routes(name)
+      Shell.run('ip', '-n', namespace(name), 'route', 'flush', 'type', 'unreachable')
+    end
+
     def heal
       space = namespace('bridge')
       switches = Shell.run('ip', '-n', space, '-o', 'link', 'show', 'type', 'bridge').scan(/\brack\d+(?=:)/)

@@ -27,7 +27,7 @@ module Lab
       @server = cluster.server
       @workload = workload
       @faults = Faults.new(outage.setup)
-      @circumstance = Circumstance.new(outage, workload, @faults)
+      @circumstance = Circumstance.new(outage, workload, @faults, @server)
       @operator = OutageOperator.new(outage, cluster)
     end
 
@@ -37,7 +37,9 @@ module Lab
         @circumstance.prepare
         depart
         come_back
+        @circumstance.correct
         recover
+        @circumstance.clean_up if seconds
       end
       self
     ensure
@@ -113,7 +115,7 @@ module Lab
     # Returns what `seconds` is.
     def follow_advice
       from = advised_at = Shell.now
-      reading = from + FIRST_READING
+      reading = from + (@outage.circumstance == :tied_vote ? NEXT_READING : FIRST_READING)
       until Shell.now > [from + WHOLE_SECONDS, advised_at + WITHOUT_ADVICE].min
         sleep SEEN_EVERY until (whole = @outage.setup.whole?) || Shell.now > reading
         seconds = Shell.now - from

@@ -34,6 +34,7 @@ module Lab
     # Follows the status that was read last. Returns whether it had any advice.
     def act
       advised = Advice.steps(@status.out)
+      advised = advised.reject { |step| step.action == :end_maintenance } if keeps_maintenance?
       decisions, harmless = advised.partition { |step| DECISIONS.include?(step.action) }
       age = Shell.now - (@first_seen[advised] ||= Shell.now)
       stuck = age > (harmless.empty? ? PATIENCE_WITHOUT_CHOICE : PATIENCE)
@@ -48,6 +49,11 @@ module Lab
     end
 
     private
+
+    # The others must recover without that member, unless the cluster waits for it.
+    def keeps_maintenance?
+      !@status.ok? && !@status.out.include?('the end of the maintenance')
+    end
 
     # Agents run at the same time, as they may wait for each other.
     def merge_runs(harmless)
@@ -70,14 +76,21 @@ module Lab
       galera('start', '--timeout', "#{COMMAND_SECONDS}s")
     end
 
+    def rebuild(step)
+      galera('rebuild', Settings.certname(named(step).first), '--yes', '--timeout', "#{COMMAND_SECONDS}s")
+    end
+
+    def end_maintenance(step)
+      galera('maintenance', Settings.certname(step.names.first), 'off', '--yes', '--timeout', "#{COMMAND_SECONDS}s")
+    end
+
     def end_lock(step)
       on(step.names, 'systemctl', 'stop', Circumstance::BACKUP_UNIT)
     end
 
     # Of two Primary components, the one that was made by hand.
     def stop(step)
-      split = @outage.circumstance.to_s.start_with?('pc_bootstrap')
-      on(split ? [@outage.subject] : named(step), 'systemctl', 'stop', Settings::MARIADB_UNIT)
+      on(@outage.split? ? [@outage.subject] : named(step), 'systemctl', 'stop', Settings::MARIADB_UNIT)
     end
 
     def restart(step)

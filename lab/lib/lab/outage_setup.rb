@@ -6,7 +6,7 @@ module Lab
     # MariaDB 10.11 twice as often as 11.8 and 10.5.
     PLATFORMS = %w[debian12 debian12 debian13 debian11].freeze
     TRANSFER_METHODS = %w[rsync mariabackup].freeze
-    BINARY_LOGS = { 'mysqld' => { 'log_bin' => 'mysql-bin', 'log_slave_updates' => 'ON' } }.freeze
+    BINARY_LOGS = { 'log_bin' => 'mysql-bin', 'log_slave_updates' => 'ON' }.freeze
 
     # `arbitrator`: the name of the member that is one, or nil.
     attr_reader :names, :platforms, :binary_logs, :transfer_method, :arbitrator
@@ -34,10 +34,11 @@ module Lab
       Status.whole?(servers, size: names.length)
     end
 
-    # Writes the environment. `wait`: the time limit of agent runs.
-    def declare(environment, wait: nil)
+    # Writes the environment. `wait`: the time limit of agent runs. `settings`: more of the servers'.
+    def declare(environment, wait: nil, settings: {})
+      settings = BINARY_LOGS.merge(settings) if binary_logs
       parameters = { 'wait' => wait, 'wsrep_sst_method' => transfer_method,
-                     'override_options' => (BINARY_LOGS if binary_logs) }.compact
+                     'override_options' => ({ 'mysqld' => settings } unless settings.empty?) }.compact
       environment.write('cluster_size' => names.length, 'member_parameters' => parameters)
       environment.write_node(Settings.certname(arbitrator), 'arbitrator' => true) if arbitrator
     end

@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'fileutils'
+require_relative 'kept_rows'
 require_relative 'leftovers'
 require_relative 'outage'
 require_relative 'outage_course'
@@ -22,14 +23,16 @@ module Lab
     # What is to happen, outage by outage.
     attr_reader :plan
 
-    # `only`: the numbers of those that are to happen; all of them when nil.
-    def initialize(count:, seed: Random.new_seed % 1_000_000, members: MEMBERS, only: nil, platforms: {})
+    # `only`: the numbers of those that are to happen; all of them when nil. `circumstances`: those to draw from.
+    def initialize(count:, seed: Random.new_seed % 1_000_000, members: MEMBERS, only: nil, platforms: {},
+                   circumstances: Outage::CIRCUMSTANCES)
       @seed = seed
       setups = Hash.new do |all, at|
         all[at] = OutageSetup.new(Settings.member_names(members), random('setup', at), platforms)
       end
       @plan = (only || (1..count)).map do |number|
-        Outage.new(number, setups[(number - 1) / OUTAGES_PER_SETUP], random('outage', number))
+        Outage.new(number, setups[(number - 1) / OUTAGES_PER_SETUP], random('outage', number),
+                   deal(circumstances, number))
       end
       @cluster = Cluster.new
       @recorder = ReportRecorder.new(@cluster.server, File.join(log_dir, 'reports.jsonl'))
@@ -60,13 +63,19 @@ module Lab
       Random.new(Digest::SHA256.hexdigest([@seed, *purpose].join(' ')).to_i(16))
     end
 
+    # As from a deck of cards: each comes once before any comes again.
+    def deal(circumstances, number)
+      deck, card = (number - 1).divmod(circumstances.length)
+      circumstances.shuffle(random: random('circumstances', deck))[card]
+    end
+
     def judge(outage)
       Shell.say "outage #{outage.number}: #{outage}"
       new_cluster(outage) if @spoilt || @setup != outage.setup
       @uuid = state_uuids.first
       @bootstraps = Scenario.bootstraps(@setup.servers)
       before = @workload.rows
-      row = record(outage) { happen(outage) }
+      row = record(outage) { watch_from_outside(outage) }
       row.update(outage: outage, rows: @workload.rows - before, gap: @workload.history.longest_gap)
     rescue Error => e
       { outage: outage, complaints: ["it could not be judged: #{e.message.lines.first(3).join(' ').split.join(' ')}"] }
@@ -105,6 +114,12 @@ module Lab
       @setup.servers.map { |machine| Status.wsrep(machine)&.fetch('wsrep_cluster_state_uuid', nil) }.uniq
     end
 
+    def watch_from_outside(outage)
+      row = nil
+      client = OutsideClient.watch(@setup.servers, log_file(outage, 'client.jsonl')) { row = happen(outage) }
+      row.merge(complaints: row[:complaints] + client.complaints, misled: client.falsely_healthy_seconds)
+    end
+
     def happen(outage)
       course = OutageCourse.new(outage, @cluster, @workload)
       @workload.keep do
@@ -121,13 +136,34 @@ module Lab
     # The rows are compared first: the status has called the cluster healthy. A rolling restart may still be between two
     # turns then, and has to end before all members can be read.
     def complaints_afterwards(outage, course)
-      rows = @workload.complaints unless outage.circumstance == :rolling_restart
+      rows = complaints_of_rows(outage) unless %i[rolling_restart bad_setting].include?(outage.circumstance)
       last = run_agents_until { |runs| runs.all? { |run| run.code.zero? } }
-      rows ||= @workload.complaints
+      rows ||= complaints_of_rows(outage)
       keep(outage, last, 'afterwards')
       remove_replaced_state(Machine.new(outage.subject)) if outage.circumstance == :old_image
       [*rows, *dead_letters(course.runs), *complaints_of_runs(last), *complaints_of_last(last),
        *complaints_of_bootstraps(outage, new_bootstraps), *other_cluster(course), *leftovers]
+    end
+
+    # Only after a vote or a split may acknowledged rows be in a kept copy instead of the cluster.
+    def complaints_of_rows(outage)
+      kept = KeptRows.new(@setup.servers)
+      absent = { 'app.transactions' => @workload.history.promised - ids_in_cluster('app.transactions') }
+      absent[Inconsistency::TABLE] = Inconsistency::IDS - ids_in_cluster(Inconsistency::TABLE) if outage.vote?
+      @workload.history.kept_aside(absent['app.transactions']) if outage.vote? || outage.split?
+      found = absent.filter_map { |table, ids| complaint_of_copies(kept, table, ids) } + @workload.complaints
+      kept.remove if found.empty?
+      found
+    end
+
+    def ids_in_cluster(table)
+      @setup.servers.first.run('mariadb', '-BNe', "SET wsrep_sync_wait = 1; SELECT id FROM #{table}").split.map(&:to_i)
+    end
+
+    def complaint_of_copies(kept, table, ids)
+      lost = kept.lacking(table, ids)
+      Shell.say "#{(ids - lost).length} acknowledged rows of #{table} are only in kept copies" if ids != lost
+      "#{lost.length} acknowledged rows of #{table} are neither in the cluster nor in a kept copy" unless lost.empty?
     end
 
     # An agent keeps aside a state file that is older than the orchestrator's record. That is no leftover.
@@ -218,8 +254,8 @@ module Lab
       back = row[:seconds] ? format('whole in %<seconds>.1f s', seconds: row[:seconds]) : 'never whole'
       steps = row[:steps].empty? ? 'nothing' : row[:steps].join(', ')
       format('%<head>s %<back>s, bootstraps %<bootstraps>d, transactions %<rows>d, gap %<gap>.1f s, ' \
-             'operator: %<steps>s; %<verdict>s',
-             head: head, back: back, steps: steps, verdict: verdict, **row.slice(:bootstraps, :rows, :gap))
+             'falsely healthy %<misled>.0f s, operator: %<steps>s; %<verdict>s',
+             head: head, back: back, steps: steps, verdict: verdict, **row.slice(:bootstraps, :rows, :gap, :misled))
     end
 
     def summary(rows)
@@ -230,7 +266,11 @@ module Lab
        format('%<bootstraps>d bootstraps, %<rows>d transactions acknowledged, longest gap %<gap>.1f s',
               bootstraps: judged.sum { |row| row[:bootstraps] }, rows: judged.sum { |row| row[:rows] },
               gap: judged.map { |row| row[:gap] }.max.to_f),
-       "seed #{@seed}", "#{rows.length - failed} passed, #{failed} failed"].join("\n")
+       misled_line(judged), "seed #{@seed}", "#{rows.length - failed} passed, #{failed} failed"].join("\n")
+    end
+
+    def misled_line(rows)
+      "a good status without a write: #{rows.map { |row| row[:misled] }.max.to_f.round(1)} s at most"
     end
 
     def times_line(what, rows)

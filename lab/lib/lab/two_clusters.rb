@@ -19,6 +19,7 @@ module Lab
       cluster = Cluster.new
       names = Settings.member_names(2 * MEMBERS)
       cluster.up(count: names.length, release: Release.find)
+      FileUtils.touch(cluster.spoilt_file)
       cluster.renew(names, instead_of: cluster.members)
       cluster.server.environment.write({ 'cluster_size' => MEMBERS }.merge(values))
       Shell.step('server: orchestrator as new') { cluster.server.forget_cluster }
@@ -28,7 +29,7 @@ module Lab
 
     # On the members of the second cluster, which is whole afterwards.
     def run_agents(*arguments)
-      runs = AgentRun.together(@agents, *arguments, shown: false)
+      runs = AgentRun.together(@agents, *AgentRun::BESIDE_WATCHER, *arguments, shown: false)
       bad = runs.reject(&:ok?)
       raise Error, "agent runs failed:\n#{AgentRun.table(bad).join("\n")}" unless bad.empty?
       raise Error, 'no whole cluster after the agent runs' unless Status.whole?(@agents)

@@ -18,6 +18,7 @@ module Lab
       @transactions = {}
       @columns = []
       @given_up = []
+      @displaced = []
       start_timing
     end
 
@@ -35,7 +36,10 @@ module Lab
 
     def finish(transaction, outcome)
       @lock.synchronize do
-        outcome = :unknown if outcome == :acknowledged && @given_up.include?(transaction.member)
+        if outcome == :acknowledged && @given_up.include?(transaction.member)
+          @displaced << transaction.id
+          outcome = :unknown
+        end
         transaction.outcome = outcome
         next unless outcome == :acknowledged
 
@@ -44,13 +48,24 @@ module Lab
       end
     end
 
-    # What this member acknowledges may be lost, until `trust`: it is on the side of a split that will be given up.
+    # What this member acknowledges until `trust` may end up in a kept copy: its side of a split will be given up.
     def give_up(member)
       @given_up << member
     end
 
     def trust(member)
       @given_up.delete(member)
+    end
+
+    # The ids of all transactions that were acknowledged, also by a member that was given up.
+    def promised
+      ids(:acknowledged) + @displaced
+    end
+
+    # These were found in a kept copy, so the members need not have them.
+    def kept_aside(ids)
+      @displaced -= ids
+      @transactions.values_at(*ids).each { |transaction| transaction.outcome = :unknown }
     end
 
     def column_added(name)

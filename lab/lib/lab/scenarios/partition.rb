@@ -30,6 +30,27 @@ module Lab
       declare
     end
 
+    # No member has a route to another while the block runs, and the status has named the network.
+    def without_routes
+      Network.isolate(cluster.members.map(&:name), routes: true) do
+        status = Shell.wait_until('the status to name the network', seconds: REPAIR_SECONDS, every: 3) do
+          server.machine.try(*server.machine.puppet, 'galera', 'status').out[/.*the network between.*/m]
+        end
+        note status
+        yield
+      end
+    end
+
+    # Until a watcher has begun its pause after the second run that could not start the cluster: at least 45 seconds.
+    def wait_for_back_off
+      since = "--since=@#{Time.now.to_i}"
+      Shell.wait_until('a watcher to back off', seconds: REPAIR_SECONDS, every: 2) do
+        cluster.members.any? do |machine|
+          machine.run('journalctl', '-u', 'galera-watch', since).match?(/(delayed[^\n]*it may start the cluster.*){2}/m)
+        end
+      end
+    end
+
     def wait_for_size(machine, size)
       Shell.wait_until("#{machine.name} to see a cluster of #{size}", seconds: NOTICED_SECONDS) do
         Status.wsrep(machine)&.fetch('wsrep_cluster_size', nil) == size
@@ -74,21 +95,38 @@ Lab::Scenario.define 'split-of-two', 'the link between two is cut: one that runs
   end
 end
 
-Lab::Scenario.define 'split-of-two-heard', 'the same, and both run their agents: one Primary component at most' do
+Lab::Scenario.define 'split-of-two-heard', 'the same, and both run their agents: no server is stopped' do
   manual_runs
   self.size = 2
   with_ledger do |ledger|
     ledger.wait_for_rows(Lab::Scenario::ROWS)
     split([member(1)], [member(2)]) do
       cluster.members.each { |machine| wait_for_component(machine, 'non-Primary') }
-      declare('member_parameters' => { 'wait' => Lab::Scenario::SHORT_WAIT })
-      expect_ok run_together
-      primaries = cluster.members.select { |machine| component(machine) == 'Primary' }
-      expect primaries.length < 2, 'both are Primary, and do not hear each other'
-      note "Primary: #{primaries.empty? ? 'none' : names(primaries)}"
+      expect_waiting_for(expect_left_alone(*cluster.members), 'the network')
     end
-    declare
-    expect_back(ledger, restarts: 0..1)
+    wait_until_whole
+    expect_back(ledger, restarts: 0..0)
+  end
+end
+
+Lab::Scenario.define 'routes-gone', 'no routes between members: Galera merges them; after a stop, the watchers do' do
+  with_ledger do |ledger|
+    expect_databases_untouched do
+      without_routes { sleep Lab::Scenario::QUIET_SECONDS }
+      wait_until_whole
+    end
+    expect_back(ledger, restarts: 0..0)
+
+    without_routes do
+      stop_database(member(2))
+      wait_for_back_off
+    end
+    repaired = Lab::Shell.now
+    ledger.wait_for_rows(1)
+    seconds = (Lab::Shell.now - repaired).round
+    note "the first write came #{seconds} s after the repair"
+    expect seconds < 40, 'the watcher waited for the end of its back-off'
+    expect_back_by_itself(ledger, restarts: 1..1)
   end
 end
 
