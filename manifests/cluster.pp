@@ -19,6 +19,9 @@
 # @param replication_tls
 #   Whether members use TLS with their Puppet certificates. A change takes effect at the next start of each member and
 #   interrupts nothing; restarted members and the others can still communicate.
+# @param allow_read_only
+#   Whether a maintenance, a restart or a reboot may stop a member while all others have `read_only`. By default it is
+#   refused, or waits. Set this if your proxy or your `drain_command` moves the writer.
 # @param plan
 #   The plan of the cluster: `galera::cluster`, or your own plan that inherits from it.
 # @param parameters
@@ -36,6 +39,7 @@ define galera::cluster (
   Optional[Boolean]                          $replication_tls    = undef,
   Pattern[/\A[a-z]\w*(::[a-z]\w*)*\z/]       $plan               = 'galera::cluster',
   Hash[Pattern[/\A[a-z_]\w*\z/], Any, 0, 64] $parameters         = {},
+  Optional[Boolean]                          $allow_read_only    = undef,
 ) {
   # What is not given is left to the plan's own defaults.
   $given = {
@@ -43,6 +47,7 @@ define galera::cluster (
     'adopt'              => $adopt,
     'sst_secret_version' => $sst_secret_version,
     'replication_tls'    => $replication_tls,
+    'allow_read_only'    => $allow_read_only,
     'planned_stop'       => $ensure ? { 'stopped' => true, default => undef },
   }.filter |$_, $value| { $value != undef }
 

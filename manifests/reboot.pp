@@ -1,7 +1,8 @@
 # @summary Reboots a member when it needs that, in its turn: drained, one member at a time, and only while all are Synced.
 #
-# A member needs a reboot when one of `files` exists, or when a resource notifies this class. The request is kept until
-# the machine has rebooted. Patch tools must not reboot by themselves.
+# A member needs a reboot when one of `files` exists, or when a resource notifies this class. `puppet galera status`
+# shows the request, and `puppet galera restart CLUSTER --cancel` calls it off. That of a file also ends when the file or
+# this class is removed. Patch tools must not reboot by themselves.
 #
 # @param files
 #   Files that mean that a reboot is due. They must disappear with the reboot, as all files in `/run` do. The default is
@@ -27,8 +28,14 @@ class galera::reboot (
       command => 'true',
       onlyif  => "test -e ${file}",
       path    => ['/usr/bin', '/bin'],
-      notify  => Event['reboot_required'],
+      notify  => Event['reboot_files'],
     }
+  }
+
+  event { 'reboot_files':
+    to   => Galera::Host[$member],
+    fire => on_notify,
+    data => $files,
   }
 
   event { 'reboot_required':

@@ -23,6 +23,7 @@ type Galera::Outlook = Struct[{
   Optional[full_reports] => Boolean,
   Optional[orders]       => Hash[String[1], Galera::Order],
   Optional[jobs]         => Hash[String[1], Galera::Job],
+  Optional[clearance]    => Galera::Clearance,
   Optional[restore]      => Galera::Job,
   Optional[rebuilds]     => Hash[String[1], Galera::Rebuild],
   Optional[disputed]     => Array[String[1]],

@@ -23,7 +23,6 @@ struct Orders {
   std::uint8_t members = 0;
 
   void exclude(std::size_t i) {
-    maintenance &= static_cast<Members>(~Servers::only(i));
     confirmed &= static_cast<Members>(~Servers::only(i));
     sent.at(i) = 0;
     if (members > 0) --members;

@@ -51,6 +51,10 @@ Puppet::Type.newtype(:galera_observe) do
     | `restore` | the last restore that was prepared on this node, as a `Galera::Job_state`; else undef |
     | `release` | the version of MariaDB, such as `10.11.19`: of the server if it answers, else of the installed program |
     | `needs_upgrade` | whether the server answers, and has to run or finish `mariadb-upgrade` |
+    | `read_only`, `weight` | `read_only` and `pc.weight` of a Primary server; else undef |
+    | `client_refusal` | why a Synced server refuses an ordinary client; undef if it does not, or if that is unknown |
+    | `events` | the scheduled events that a Primary server runs; undef if its scheduler is off |
+    | `files` | those of the parameter `files` that exist, each with the time of its last change |
     | `drained` | whether `galera_drain` has begun a drain that has not been ended |
     | `emergency` | what `puppet galera emergency_start` and `emergency_join` have left here, as `Galera::Emergency`; else undef |
     | `grant` | id of a grant whose token mariadbd has not consumed, or undef |
@@ -110,6 +114,12 @@ Puppet::Type.newtype(:galera_observe) do
   newparam(:settled) do
     desc 'The ids of an emergency start that the cluster has taken over, and of an overridden order that has ended.
       They are removed from `emergency`.'
+  end
+
+  newparam(:files) do
+    desc 'Files to check for, such as those that ask for a reboot.'
+    defaultto []
+    munge { |value| Array(value) }
   end
 
   newparam(:stop_timeout) do

@@ -45,6 +45,11 @@ Puppet::Type.newtype(:galera_reboot) do
     defaultto 'systemctl reboot'
   end
 
+  newparam(:files) do
+    desc 'If given, the machine only reboots while one of these files exists.'
+    munge { |value| Array(value) }
+  end
+
   newproperty(:begun) do
     desc 'Whether the reboot has begun; `true` is the only value.'
     newvalues(:true)

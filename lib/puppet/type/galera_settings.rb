@@ -19,6 +19,7 @@ Puppet::Type.newtype(:galera_settings) do
     | `applied` | whether a Synced server now has all of `changed` except `pending` |
     | `pending` | the keys that need a start, and `wsrep_provider_options` if `provider_options` do |
     | `has_file` | whether the option file exists |
+    | `lockout`, `restored` | only if `probe` has failed: why clients were refused, and whether they are served again |
 
     @example
       galera_settings { 'override_options':
@@ -79,6 +80,11 @@ Puppet::Type.newtype(:galera_settings) do
 
   newparam(:apply, boolean: true, parent: Puppet::Parameter::Boolean) do
     desc 'Whether to apply the changed settings if the server is Synced. Otherwise they are only checked.'
+    defaultto false
+  end
+
+  newparam(:probe, boolean: true, parent: Puppet::Parameter::Boolean) do
+    desc 'Whether to take the applied settings back, and fail, if the server refuses an ordinary client with them.'
     defaultto false
   end
 

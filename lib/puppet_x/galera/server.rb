@@ -14,9 +14,10 @@ module PuppetX
       NULL_UUID = '00000000-0000-0000-0000-000000000000'
       QUERY = "SHOW GLOBAL STATUS WHERE Variable_name IN ('wsrep_cluster_status','wsrep_local_state_comment'," \
               "'wsrep_cluster_size','wsrep_cluster_state_uuid','wsrep_local_state_uuid','wsrep_last_committed'," \
-              "'wsrep_provider_name','wsrep_provider_version','wsrep_incoming_addresses'); " \
+              "'wsrep_provider_name','wsrep_provider_version','wsrep_incoming_addresses','wsrep_cluster_weight'); " \
               'SHOW GLOBAL VARIABLES WHERE Variable_name IN ' \
-              "('wsrep_provider_options','wsrep_cluster_name','version'); SELECT 'started_by', TABLE_COMMENT " \
+              "('wsrep_provider_options','wsrep_cluster_name','version','read_only','event_scheduler'); " \
+              "SELECT 'started_by', TABLE_COMMENT " \
               "FROM information_schema.TABLES WHERE TABLE_SCHEMA = 'mysql' AND TABLE_NAME = 'galera_start'"
       # What changes the cluster's tables waits for its turn among the writes of all members.
       EXECUTE_TIMEOUT = 60
@@ -35,9 +36,10 @@ module PuppetX
       # cluster; members that say otherwise refuse each other. +provider_version+: of the Galera library. +started_by+:
       # what note_start said last, here or on a member that this one has been with since. +with_data+: how many are in
       # the component but arbitrators, which have no address for clients. +version+: of MariaDB, such as '10.11.19'.
+      # +weight+: its pc.weight. +cluster_weight+: that of its component. +runs_events+: whether its scheduler is on.
       Status = Struct.new(:sql, :cluster_status, :local_state, :cluster_size, :state_uuid, :seqno, :galera,
                           :replication, :cluster_name, :provider_version, :started_by, :with_data, :reason, :version,
-                          keyword_init: true) do
+                          :weight, :cluster_weight, :read_only, :runs_events, keyword_init: true) do
         def denied?
           sql == 'denied'
         end
@@ -193,7 +195,14 @@ module PuppetX
                    cluster_name: present(values['wsrep_cluster_name']),
                    provider_version: present(values['wsrep_provider_version']),
                    started_by: present(values['started_by']), version: values['version'].to_s[/\A\d+\.\d+\.\d+/],
-                   with_data: values['wsrep_incoming_addresses'].to_s.split(',').count { |address| address != '' })
+                   with_data: values['wsrep_incoming_addresses'].to_s.split(',').count { |address| address != '' },
+                   **duties(values))
+      end
+
+      def duties(values)
+        { weight: values['wsrep_provider_options'].to_s[/\bpc\.weight = (\d+)/, 1]&.to_i,
+          cluster_weight: values['wsrep_cluster_weight']&.to_i, read_only: values.fetch('read_only', 'OFF') != 'OFF',
+          runs_events: values['event_scheduler'] == 'ON' }
       end
 
       # Nothing is said of TLS by a provider that does without.

@@ -31,11 +31,8 @@ module PuppetX
 
         status = @server.status
         return unless status.cluster_status == 'Primary'
-        if status.cluster_size < members
-          return "its component has #{status.cluster_size} of the #{members} members that it needs"
-        end
 
-        transfer(status.local_state) || schema_change
+        quorum(status, members) || transfer(status.local_state) || schema_change
       rescue Puppet::Error => e
         raise unless status
 
@@ -43,6 +40,15 @@ module PuppetX
       end
 
       private
+
+      # After a clean stop, any weight is a quorum.
+      def quorum(status, members)
+        if status.cluster_size < members
+          "its component has #{status.cluster_size} of the #{members} members that it needs"
+        elsif members > 1 && status.weight && status.weight == status.cluster_weight
+          'the others have no quorum without it until pc.weight is above 0 on one of them'
+        end
+      end
 
       # An operator's wsrep_desync does not end by itself, and nothing is interrupted by a stop.
       def transfer(state)

@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../../../puppet_x/galera/binlog_sync'
+require_relative '../../../puppet_x/galera/duties'
 require_relative '../../../puppet_x/galera/emergency/record'
 require_relative '../../../puppet_x/galera/gate/local_tables'
 require_relative '../../../puppet_x/galera/machine'
@@ -28,7 +29,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
                'unreachable' => unreachable(seen),
                'datadir' => datadir.path, 'error_log' => server.error_log, 'emergency' => emergency,
                'own_sync_binlog' => PuppetX::Galera::BinlogSync.new(server).set_by_user?,
-               'stunnel' => !PuppetX::Galera::Command.which('stunnel').nil?, **places)
+               'stunnel' => !PuppetX::Galera::Command.which('stunnel').nil?, **duties(seen), **places)
   end
 
   # Held means both: nothing runs, and nothing may start. What is Primary is not to be held, nor what may be.
@@ -72,6 +73,16 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
     return [] if resource[:peers].empty? || seen['cluster_status'] == 'Primary' || being_sent_data?
 
     PuppetX::Galera::PeerProbe.new(PuppetX::Plan::RunId.of(resource.catalog)).unreachable(resource[:peers])
+  end
+
+  def duties(seen)
+    primary = seen['cluster_status'] == 'Primary' && !resource.noop?
+    found = primary ? PuppetX::Galera::Duties.new(unit: unit, server: server).to_h : PuppetX::Galera::Duties::NONE
+    found.merge('files' => files)
+  end
+
+  def files
+    resource[:files].select { |path| File.exist?(path) }.to_h { |path| [path, File.mtime(path).strftime('%s.%N')] }
   end
 
   def emergency

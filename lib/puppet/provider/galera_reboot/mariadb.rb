@@ -11,6 +11,7 @@ Puppet::Type.type(:galera_reboot).provide(:mariadb) do
     return :not_now if outdated?
 
     @reason = obstacle if resource[:members]
+    @reason = 'no file asks for the reboot any more' if resource[:files]&.none? { |path| File.exist?(path) }
     @reason ? :not_now : :false
   end
 

@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../../../puppet_x/galera/duties'
 require_relative '../../../puppet_x/galera/machine'
 require_relative '../../../puppet_x/galera/places'
 require_relative '../../../puppet_x/galera/tuning/change'
@@ -19,12 +20,13 @@ Puppet::Type.type(:galera_settings).provide(:mariadb) do
     return :false if @refusal
 
     @change = change(help, variables) if variables && resource.apply?
-    @change&.due? ? :false : :true
+    needs_work? ? :false : :true
   end
 
   def accepted=(_value)
     refuse(@refusal) if @refusal
     @change.apply
+    revert if locks_clients_out?
   rescue PuppetX::Galera::Tuning::Change::Refused => e
     refuse(e.message)
   end
@@ -36,9 +38,31 @@ Puppet::Type.type(:galera_settings).provide(:mariadb) do
   def plan_data
     applied = !@change.nil? && !@change.due?
     { 'applied' => applied, 'pending' => applied ? @change.pending : [], 'has_file' => File.file?(file) }
+      .merge(@reverted || {})
   end
 
   private
+
+  # A killed run may have set the values, and not probed.
+  def needs_work?
+    @change && (@change.due? || locks_clients_out?)
+  end
+
+  def locks_clients_out?
+    @lockout = client_refusal if resource.probe? && @change.in_effect?
+    !@lockout.nil?
+  end
+
+  def client_refusal
+    PuppetX::Galera::Duties.new(unit: unit, server: server).client_refusal
+  end
+
+  def revert
+    @change.revert
+    @reverted = { 'applied' => false, 'lockout' => @lockout, 'restored' => client_refusal.nil? }
+    raise Puppet::Error, 'the server refused clients with the changed settings, ' \
+                         "#{@reverted['restored'] ? 'and has its old values again' : 'and needs a restart'}"
+  end
 
   # Returns why the server refuses the settings, or nil.
   def review(help, plugins_in:)

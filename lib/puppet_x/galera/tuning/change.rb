@@ -32,6 +32,7 @@ module PuppetX
           @needs_start = needs_start
           @pending = []
           @done = []
+          @was_set = false
           @due = provider_options.map { |name, value| ProviderAssignment.new(variables, name, value) }.reject(&:done?)
           changed.select { |key| help.reads?(key) }.group_by { |key| help.option(key) }.each do |option, keys|
             (keys & secret).empty? ? classify(option, keys) : @pending.concat(keys)
@@ -52,6 +53,15 @@ module PuppetX
           @due = []
         end
 
+        # Whether the server has one of the changed values
+        def in_effect?
+          @was_set || !@done.empty?
+        end
+
+        def revert
+          undo(@done.pop) until @done.empty?
+        end
+
         private
 
         def classify(option, keys)
@@ -60,7 +70,7 @@ module PuppetX
 
           value = variable.in_sql(@help.value(option))
           return @pending.concat(keys) if beyond_limits?(variable.name, value.to_i)
-          return if variable.has?(value)
+          return @was_set = true if variable.has?(value)
 
           variable.dynamic ? @due << Assignment.new(@variables, variable.name, value, keys) : @pending.concat(keys)
         end

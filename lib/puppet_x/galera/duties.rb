@@ -1,0 +1,41 @@
+# frozen_string_literal: true
+
+require_relative 'client_probe'
+
+module PuppetX
+  module Galera
+    # What a member's server does for its cluster, and what would be missing after a stop.
+    class Duties
+      NONE = { 'read_only' => nil, 'weight' => nil, 'client_refusal' => nil, 'events' => nil }.freeze
+      EVENTS = "SET SESSION wsrep_on = OFF, lock_wait_timeout = 1; SELECT CONCAT(db, '.', name) FROM mysql.event " \
+               "WHERE status = 'ENABLED' ORDER BY db, name LIMIT 100;\n"
+
+      def initialize(unit:, server:)
+        @unit = unit
+        @server = server
+      end
+
+      # The keys are documented with the type galera_observe.
+      def to_h
+        status = @server.status
+        { 'read_only' => status.read_only, 'weight' => status.weight,
+          'client_refusal' => (client_refusal if status.synced?), 'events' => (events if status.runs_events) }
+      end
+
+      # Why the server does not serve an ordinary client; nil if it does, or if that is unknown.
+      def client_refusal
+        probe = ClientProbe.run(@unit.look.main_pid)
+        probe.reason if probe.refused?
+      end
+
+      private
+
+      def events
+        @server.execute(EVENTS).lines(chomp: true)
+      rescue Puppet::Error => e
+        Puppet.warning("cannot list the scheduled events: #{e.message}")
+        nil
+      end
+    end
+  end
+end
