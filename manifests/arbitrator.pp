@@ -38,7 +38,7 @@ define galera::arbitrator (
   Galera::Cluster_title              $cluster,
   Enum['present', 'absent']          $ensure           = 'present',
   String[1]                          $host             = $trusted['certname'],
-  Optional[Galera::Address]          $address          = undef,
+  Optional[Galera::Address]          $address          = galera::default_address(),
   Optional[Galera::Orchestrator_url] $orchestrator_url = undef,
   Integer[0, 3600]                   $wait             = 120,
   Galera::Service_name               $service_name     = 'garb',
@@ -55,7 +55,7 @@ define galera::arbitrator (
     parameters   => {
       'cluster'      => $cluster,
       'host'         => $host,
-      'address'      => $address.lest || { galera::default_address() },
+      'address'      => $address,
       'ip_versions'  => [$facts['networking']['ip'], $facts['networking']['ip6']] ? {
         [NotUndef, NotUndef] => 'both',
         [Undef, NotUndef]    => 'ipv6',

@@ -73,7 +73,7 @@ define galera::follower (
   Galera::Cluster_title              $cluster,
   Enum['present', 'absent']          $ensure                 = 'present',
   String[1]                          $host                   = $trusted['certname'],
-  Optional[Galera::Address]          $address                = undef,
+  Optional[Galera::Address]          $address                = galera::default_address(),
   Optional[Galera::Orchestrator_url] $orchestrator_url       = undef,
   Integer[0, 3600]                   $wait                   = 120,
   Optional[Galera::Service_name]     $service_name           = undef,

@@ -95,7 +95,7 @@ define galera::host (
   Galera::Cluster_title              $cluster,
   Enum['present', 'absent']          $ensure                 = 'present',
   String[1]                          $host                   = $trusted['certname'],
-  Optional[Galera::Address]          $address                = undef,
+  Optional[Galera::Address]          $address                = galera::default_address(),
   Galera::Desired_role               $desired_role           = 'any',
   Optional[Galera::Orchestrator_url] $orchestrator_url       = undef,
   Integer[0, 3600]                   $wait                   = 120,
@@ -124,7 +124,7 @@ define galera::host (
   $parameters = {
     'cluster'                => $cluster,
     'host'                   => $host,
-    'address'                => $address.lest || { galera::default_address() },
+    'address'                => $address,
     'ip_versions'            => [$facts['networking']['ip'], $facts['networking']['ip6']] ? {
       [NotUndef, NotUndef] => 'both',
       [Undef, NotUndef]    => 'ipv6',

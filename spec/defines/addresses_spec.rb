@@ -38,6 +38,17 @@ RSpec.describe 'the address of a member' do
     process[:parameters].values_at('address', 'ip_versions')
   end
 
+  %w[host leader arbitrator].each do |define|
+    it "can be read from a galera::#{define} that does not give it" do
+      catalog = compile(<<~PUPPET)
+        galera::#{define} { 'm': cluster => 'c' }
+        define reader { notify { 'address': message => Galera::#{define.capitalize}['m']['address'] } }
+        reader { 'later': }
+      PUPPET
+      expect(catalog.resource('Notify[address]')[:message]).to eq('192.0.2.1')
+    end
+  end
+
   it 'is that of IPv4, and is given otherwise' do
     expect(parameters).to eq(%w[192.0.2.1 both])
     expect(parameters(address: '2001:db8::7')).to eq(%w[2001:db8::7 both])
