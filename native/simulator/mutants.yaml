@@ -172,8 +172,8 @@
 - mistake: a member that died during DDL starts the cluster although another one has the same position
   world: members=2 outages=0 ddls=1 rows=0 formed=1 runs=1 surprises=0
   file: plans/cluster/grants.plan
-  text: "best_of(with_newest_data() - in_maintenance().keys)"
-  instead: "with_newest_data() - in_maintenance().keys"
+  text: "best_of(permitted("
+  instead: "(permitted("
 
 - mistake: a member that was made Primary by hand joins incrementally
   world: members=3 outages=0 splits=1 rows=0 formed=1 runs=1 surprises=0
