@@ -43,7 +43,7 @@ class galera (
   galera::shared_resource('file', $dropin_directory, $directory)
 
   # In the catalog itself: a run with a cached catalog must not fail because the server is down.
-  $programs = ['guard-datadir', 'start-mariadbd', 'fit-datadir', 'mark-datadir', 'find-mariadbd', 'openssl-for-sst']
+  $programs = ['guard-datadir', 'guard-events', 'start-mariadbd', 'fit-datadir', 'mark-datadir', 'find-mariadbd', 'openssl-for-sst']
   $programs.each |$program| {
     file { "${libexec_directory}/${program}":
       ensure  => file,
@@ -153,6 +153,7 @@ class galera (
     mode    => '0644',
     content => epp('galera/mariadb-dropin.conf.epp', {
         'fit_program'     => "${libexec_directory}/fit-datadir",
+        'events_program'  => "${libexec_directory}/guard-events",
         'mark_program'    => "${libexec_directory}/mark-datadir",
         'state_directory' => $state_directory,
         'mariadbd'        => $own_mariadbd,

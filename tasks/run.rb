@@ -18,8 +18,10 @@ class GaleraTask
     'copy_store' => -> { invoke(:copy_store, [], options('directory', 'keep')) },
     'start' => -> { start },
     'stop' => -> { change(:stop, [], 'timeout') },
-    'restart' => -> { change(:restart, [*@member], 'timeout', 'reboot', 'cancel') },
-    'maintenance' => -> { change(:maintenance, [@member, switch], 'timeout', 'reason', 'for', 'until') },
+    'restart' => -> { change(:restart, [*@member], 'timeout', 'reboot', 'cancel', 'allow_read_only') },
+    'maintenance' => lambda {
+      change(:maintenance, [@member, switch], 'timeout', 'reason', 'for', 'until', 'allow_read_only')
+    },
     'rebuild' => -> { change(:rebuild, [@member], 'timeout', 'from', 'discard', 'cancel') },
     'open_copy' => -> { invoke(:open_copy, [*@parameters['directory']], options('close', 'service')) },
     'backup' => -> { job(:backup, 'timeout', 'title') },

@@ -68,6 +68,12 @@ node default {
       fire => on_notify,
     }
 
+    if lookup('lab::reboots', { 'default_value' => false }) {
+      class { 'galera::reboot':
+        member => $resource,
+      }
+    }
+
     $base_profile = lookup('lab::base_profile', { 'default_value' => undef })
     if $base_profile {
       class { 'profile::base':

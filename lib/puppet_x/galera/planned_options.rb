@@ -20,9 +20,9 @@ module PuppetX
 
       def maintenance(member, switch)
         case switch
-        when 'on' then work.begin_maintenance(member, reason: @options[:reason], ends_at: ends_at)
+        when 'on' then work.begin_maintenance(member, reason: @options[:reason], ends_at: ends_at, **consent)
         when 'off'
-          refuse_with("'off'", :reason, :for, :until)
+          refuse_with("'off'", :reason, :for, :until, :allow_read_only)
           work.end_maintenance(member)
         else raise ArgumentError, "the last argument must be 'on' or 'off', not #{switch.inspect}"
         end
@@ -30,10 +30,12 @@ module PuppetX
 
       def restart(members)
         raise ArgumentError, 'name one member, or none to restart all' if members.size > 1
-        return work.restart(@options[:reboot] ? 'reboot' : 'restart', members.first) unless @options[:cancel]
+
+        task = @options[:reboot] ? 'reboot' : 'restart'
+        return work.restart(task, members.first, **consent) unless @options[:cancel]
         raise ArgumentError, '--cancel takes no member' if members.any?
 
-        refuse_with('--cancel', :reboot)
+        refuse_with('--cancel', :reboot, :allow_read_only)
         work.cancel_restart
       end
 
@@ -55,6 +57,10 @@ module PuppetX
       end
 
       private
+
+      def consent
+        @options.slice(:allow_read_only)
+      end
 
       def work(default_timeout = DEFAULT_TIMEOUT)
         patience = seconds('--timeout', @options[:timeout] || default_timeout)

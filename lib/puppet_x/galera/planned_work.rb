@@ -16,6 +16,9 @@ module PuppetX
 
       MAX_REASON = 200
       MAX_SECONDS = 366 * 86_400
+      # plans/cluster/progress.plan has this reason for an agent run.
+      OUTDATED = 'what its server offers has changed'
+      UPDATE_SECONDS = 30
       ACCEPTED = "the request was accepted, and the work goes on: 'puppet galera status' shows its progress"
 
       # +api+: an Operator. +patience+: seconds to wait, for each member of a rolling restart; 0 not to wait.
@@ -28,9 +31,9 @@ module PuppetX
       end
 
       # +ends_at+: a Time, or nil.
-      def begin_maintenance(member, reason:, ends_at:)
+      def begin_maintenance(member, reason:, ends_at:, allow_read_only: false)
         request = { 'member' => member, 'reason' => checked_reason(reason), **duration(ends_at) }
-        submit('maintenance_requests', member, request.merge('unavailable' => unavailable)) do
+        submit('maintenance_requests', member, request.merge(terms_of_stop(allow_read_only))) do
           wait_for_member(member) { |row| row['state'] == 'maintenance' }
         end
       end
@@ -42,8 +45,8 @@ module PuppetX
       end
 
       # +task+: 'restart' or 'reboot'. +member+: nil for all.
-      def restart(task, member)
-        request = { 'task' => task, 'member' => member, 'unavailable' => unavailable }
+      def restart(task, member, allow_read_only: false)
+        request = { 'task' => task, 'member' => member, **terms_of_stop(allow_read_only) }
         submit('restart_requests', member, request) { follow_restarts(task) }
       end
 
@@ -156,6 +159,21 @@ module PuppetX
 
       def failed?(overview, name)
         overview['members'].any? { |row| row['certname'] == name && row['state'] == 'failed' }
+      end
+
+      def terms_of_stop(allow_read_only)
+        await_updates
+        { 'unavailable' => unavailable, **(allow_read_only ? { 'allow_read_only' => true } : {}) }
+      end
+
+      # The operator may just have moved the writer, which the plan only learns from an agent run.
+      def await_updates
+        current = lambda do |overview|
+          overview['members'].none? { |row| row['run'].to_s.include?(OUTDATED) && !row['run_obstacle'] }
+        end
+        with_puppet_errors do
+          @progress.follow(UPDATE_SECONDS, &current) unless current.call(@api.overviews(@cluster, 1).first)
+        end
       end
 
       # The plan knows only what agent runs have reported, and watchers know more.

@@ -8,8 +8,9 @@ Puppet::Face.define(:galera, '0.1.0') do
     arguments '<cluster> <member> on|off'
     description <<-TEXT
       `on` drains the member and stops its database server. It stays stopped across agent runs and reboots, and raises
-      no alert. The command is refused if fewer than half of the members would be left. `status` shows how long the
-      member can stay away without a full state transfer. Repeat `on` to change the reason or the end.
+      no alert. The command is refused if fewer than half of the members would be left, or if those have no weight
+      or take no writes. `status` shows how long the member can stay away without a full state transfer.
+      Repeat `on` to change the reason or the end.
 
       `off` starts the server, which takes clients again when it has caught up.
 
@@ -31,6 +32,9 @@ Puppet::Face.define(:galera, '0.1.0') do
     end
     option '--until TIME' do
       summary "End the maintenance at this local time, such as '2027-01-31 18:00'."
+    end
+    option '--allow-read-only' do
+      summary 'Stop a member although all others have read_only, so that none takes writes meanwhile.'
     end
     option '--yes' do
       summary 'Do it. Without this option, only show what would happen.'

@@ -24,7 +24,10 @@ Puppet::Face.define(:galera, '0.1.0') do
       summary 'Reboot each machine instead of restarting its database server.'
     end
     option '--cancel' do
-      summary 'End a rolling restart that is under way.'
+      summary 'End a rolling restart that is under way, and call off the reboots that galera::reboot has asked for.'
+    end
+    option '--allow-read-only' do
+      summary 'Stop a member although all others have read_only, so that none takes writes meanwhile.'
     end
     option '--yes' do
       summary 'Do it. Without this option, only show what would happen.'
