@@ -43,7 +43,9 @@ class galera (
   galera::shared_resource('file', $dropin_directory, $directory)
 
   # In the catalog itself: a run with a cached catalog must not fail because the server is down.
-  $programs = ['guard-datadir', 'guard-events', 'start-mariadbd', 'fit-datadir', 'mark-datadir', 'find-mariadbd', 'openssl-for-sst']
+  $programs = [
+    'guard-datadir', 'guard-events', 'start-mariadbd', 'fit-datadir', 'mark-datadir', 'find-mariadbd', 'openssl-for-sst',
+  ]
   $programs.each |$program| {
     file { "${libexec_directory}/${program}":
       ensure  => file,

@@ -126,6 +126,7 @@ Lab::Scenario.define 'events-run-once', 'a scheduled event runs on one member af
   as_root(member(1), Lab::Scenario::FEES)
   planned('rebuild', member(2).certname, '--from', member(1).certname, '--yes')
   expect_event_only_on member(1)
+  expect server_journal(member(2)).include?('disabled the scheduled events'), 'the event did not arrive enabled'
   planned('restart', member(1).certname, '--yes')
   expect_event_only_on member(1)
 
