@@ -23,7 +23,7 @@ class Key {
   [[nodiscard]] std::string_view text() const { return {bytes_.data(), size_}; }
 
  private:
-  std::array<char, 224> bytes_{};
+  std::array<char, 256> bytes_{};
   std::size_t size_ = 0;
 };
 

@@ -34,8 +34,12 @@ module Lab
       expect found.uniq == [count], "the members have #{found} rows, not #{count}"
     end
 
+    def write_rows_only_on(machine, engine = 'InnoDB')
+      gate_sql(machine, "#{GATE_TABLE} ENGINE = #{engine}; SET wsrep_on = OFF; #{THOUSAND_ROWS}")
+    end
+
     def vote_out(machine)
-      gate_sql(machine, "#{GATE_TABLE}; SET wsrep_on = OFF; #{THOUSAND_ROWS}")
+      write_rows_only_on(machine)
       machine.try('mariadb', '-e', "UPDATE gate.orders SET note = 'paid' WHERE id = 1")
       wait_for_component(machine, 'Disconnected')
     end
@@ -103,7 +107,7 @@ module Lab
 
   Scenario.define('vote-missed', 'a member that cannot apply an incremental transfer keeps its rows') do
     formed_cluster
-    gate_sql(member(3), "#{GATE_TABLE}; SET wsrep_on = OFF; #{THOUSAND_ROWS}")
+    write_rows_only_on(member(3))
     member(3).run('systemctl', 'stop', Settings::MARIADB_UNIT)
     gate_sql(member(1), "INSERT INTO gate.orders VALUES (1, 'new')")
     member(3).run('systemctl', 'start', '--no-block', Settings::MARIADB_UNIT)
@@ -122,7 +126,7 @@ module Lab
       planned('rebuild', damaged.certname, '--discard', '--yes')
       expect kept_copies_of(damaged).empty?, '--discard has kept a copy'
 
-      gate_sql(member(1), "#{GATE_TABLE}; SET wsrep_on = OFF; #{THOUSAND_ROWS}")
+      write_rows_only_on(member(1))
       without_room(member(1)) do
         expect_databases_untouched { planned('rebuild', member(1).certname, '--yes', exit_code: 2) }
       end
@@ -139,7 +143,7 @@ module Lab
       parameters = { 'wsrep_sst_method' => method, 'wsrep_provider_options' => 'gcache.size=4M' }
       fresh_cluster('member_parameters' => parameters, 'more_packages' => packages)
       expect_ok run_together
-      gate_sql(member(3), "#{GATE_TABLE} ENGINE = MyISAM; #{THOUSAND_ROWS}")
+      write_rows_only_on(member(3), 'MyISAM')
       member(3).run('systemctl', 'restart', Settings::MARIADB_UNIT)
       expect Dir.glob('var/lib/mysql/{galera-local,.galera}*', base: member(3).disk).empty?, 'a restart has left files'
 
