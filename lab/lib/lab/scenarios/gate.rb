@@ -29,7 +29,7 @@ module Lab
       machine.run('rm', '-r', *kept_copies_of(machine))
     end
 
-    def expect_orders(count)
+    def expect_gate_rows(count)
       found = cluster.members.map { |machine| gate_sql(machine, COUNT_ORDERS).to_i }
       expect found.uniq == [count], "the members have #{found} rows, not #{count}"
     end
@@ -65,7 +65,7 @@ module Lab
     formed_cluster
     vote_out(member(1))
     wait_until_restored
-    expect_orders 0
+    expect_gate_rows 0
     expect_in_kept_copy(member(1), '1000')
 
     without_room(member(2)) do
@@ -88,7 +88,7 @@ module Lab
     expect_in_kept_copy(member(3), '1000')
     expect_waiting_for run_on([member(1)]), 'an operator to choose'
     planned('rebuild', member(1).certname, '--yes')
-    expect_orders 1
+    expect_gate_rows 1
     expect_in_kept_copy(member(1), '1000')
   end
 
@@ -100,7 +100,7 @@ module Lab
     planned('start')
     planned('maintenance', member(3).certname, 'off', '--yes')
     wait_until_restored
-    expect_orders 1000
+    expect_gate_rows 1000
     expect_in_kept_copy(member(2), '1')
     expect_in_kept_copy(member(3), '1000')
   end
@@ -112,7 +112,7 @@ module Lab
     gate_sql(member(1), "INSERT INTO gate.orders VALUES (1, 'new')")
     member(3).run('systemctl', 'start', '--no-block', Settings::MARIADB_UNIT)
     wait_until_restored
-    expect_orders 1
+    expect_gate_rows 1
     expect_in_kept_copy(member(3), '1000')
   end
 
@@ -133,7 +133,7 @@ module Lab
       planned('rebuild', member(1).certname, '--from', damaged.certname, '--yes')
       donor = server_journal(member(1)).scan(/Selected \S+ \((db\d)/).last
       expect donor == ['db3'], "the donor was #{donor}"
-      expect_orders 0
+      expect_gate_rows 0
       expect_in_kept_copy(member(1), '1000')
     end
   end
@@ -152,7 +152,7 @@ module Lab
       gate_sql(member(1), "CREATE TABLE gate.bulk (id SERIAL PRIMARY KEY, text LONGTEXT); #{filling}")
       member(3).run('systemctl', 'start', Settings::MARIADB_UNIT)
       wait_until_restored
-      expect_orders 0
+      expect_gate_rows 0
       expect_ok run_on([member(3)])
       expect_in_kept_copy(member(3), '1000')
     end
