@@ -580,6 +580,7 @@ components:
         state: {type: string}
         size: {type: integer, nullable: true, description: how many members it should have}
         bootstrapped: {type: boolean, description: whether the cluster has ever been bootstrapped}
+        paused: {type: boolean, description: whether an operator has paused its automation}
         notices:
           type: array
           description: what operators should know; it does not change the health
@@ -642,6 +643,11 @@ components:
               watched: {type: boolean, description: whether its watcher runs}
               agent: {type: string, nullable: true}
               run: {type: string, nullable: true, description: why its agent should run now}
+              run_obstacle: {type: string, nullable: true, description: 'why its agent would not run by itself, and what to do'}
+              pause:
+                type: string
+                nullable: true
+                description: 'pending or confirmed during a pause; ending until it has reported after one'
               rebuild: {type: string, nullable: true, description: 'its last rebuild: pending, blocked or done'}
               planned:
                 type: string

@@ -24,6 +24,8 @@ class GaleraTask
     },
     'rebuild' => -> { change(:rebuild, [@member], 'timeout', 'from', 'discard', 'cancel') },
     'open_copy' => -> { invoke(:open_copy, [*@parameters['directory']], options('close', 'service')) },
+    'pause' => -> { change(:pause, [], 'timeout', 'reason', 'for', 'until') },
+    'resume' => -> { change(:resume, [], 'timeout') },
     'backup' => -> { job(:backup, 'timeout', 'title') },
     'backups' => -> { backups },
     'statements' => -> { on_member(:statements, 'around', 'within', 'match', 'transactions', 'limit') },
@@ -143,9 +145,13 @@ class GaleraTask
     return result unless result['finished'] == false
 
     cluster = result['status']['clusters'].first
-    reasons = cluster['waits_for'].map { |text| "it waits for #{text}" } + cluster['doubts']
+    reasons = cluster['waits_for'].map { |text| "it waits for #{text}" } + cluster['doubts'] + run_obstacles(cluster)
     summary = "The work has not finished. The health of #{@cluster} is '#{cluster['health']}'"
     raise Error.new('unfinished', PuppetX::Plan::Table.printable([summary, *reasons].join('; ')), result)
+  end
+
+  def run_obstacles(cluster)
+    cluster['members'].filter_map { |row| "#{row['certname']}: #{row['run_obstacle']}" if row['run_obstacle'] }
   end
 
   # As the command line gives them: a flag is true or absent, and any other value is text.

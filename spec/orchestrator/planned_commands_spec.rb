@@ -59,6 +59,33 @@ RSpec.describe 'puppet galera' do
     expect(members.overview['health']).to eq('stopped')
   end
 
+  it 'starts no server during a pause, shows the true health, and recovers afterwards' do
+    expect(galera('pause', '--reason', 'repairs', '--for', '1h', '--yes')).to match([0, /^finished/, String])
+    members[db2].server = 'held'
+    members.await_health('degraded')
+    expect(members.overview['members']).to all(include('run' => nil))
+    expect(galera('status')).to match([2, /notice: the cluster is paused by localhost until .* UTC: repairs/, ''])
+    expect(galera('resume', '--yes')).to match([0, /^finished/, String])
+    members.await_health('healthy')
+  end
+
+  it 'refuses a pause that a member of an earlier release would ignore' do
+    members.stop
+    @daemon.serve(FakeMembers.bundle)
+    ScriptedMember.new(@daemon, db1).tap(&:join).synced(seqno: 1)
+    expect { members.request('pause_requests', {}) }.to raise_error(/#{db1} has an earlier release/)
+  end
+
+  it 'names the members whose agents nobody will run, in a preview and before it waits' do
+    members[db1].sighting = { agent_runs: false }
+    members[db2].sighting = { noop: true }
+    members[db3].agent = 'disabled'
+    members.await { |now| now['members'].all? { |row| row['run_obstacle'] } }
+    advice = /^#{db1}.*agent_runs => false.*\n#{db2}.*--no-noop.*\n#{db3}.*--enable/
+    expect(galera('restart')).to match([0, advice, ''])
+    expect(galera('restart', '--yes', '--timeout', '1')).to match([2, String, advice])
+  end
+
   it 'does not exit with 0 if it is interrupted, and the work goes on' do
     members[db1].agent = 'disabled'
     Open3.popen3(*@host.command(*words('stop', '--yes'))) do |_, _, err, process|

@@ -10,8 +10,8 @@ class FakeMember < ScriptedMember
               state_uuid: STATE_UUID, read_only: false, sql: 'ok' }.freeze
 
   # +agent+: 'disabled' keeps it from running. +server+: 'running', 'held' or 'failed'. +breaks+: its server fails when
-  # it is restarted.
-  attr_accessor :agent, :server, :breaks
+  # it is restarted. +sighting+: more fields of its watcher's reports, which keep its agent from running.
+  attr_accessor :agent, :server, :breaks, :sighting
 
   # +work+: gets [certname, task] for each order that it has done.
   def initialize(daemon, certname, work)
@@ -23,7 +23,8 @@ class FakeMember < ScriptedMember
 
   def join
     published = { cluster: ReusableDaemon::TITLE, host: @certname, address: "192.0.2.#{@certname[/\d+/]}",
-                  desired_role: 'any', ip_versions: 'ipv4', drain_timeout: 30, replace_without_copy: false }
+                  desired_role: 'any', ip_versions: 'ipv4', drain_timeout: 30, supports_pause: true,
+                  replace_without_copy: false }
     exchange(kind: 'join', name: '', value: published)
   end
 
@@ -33,10 +34,11 @@ class FakeMember < ScriptedMember
 
   # One report of its watcher, and the agent run that this may start
   def step
-    seen = (server == 'running' ? RUNNING : { server: server, sql: 'none' }).merge(agent: agent)
+    seen = (server == 'running' ? RUNNING : { server: server, sql: 'none' }).merge(agent: agent, **sighting.to_h)
     target = "/plan/v1/processes/#{@certname}/#{ERB::Util.url_encode(RESOURCE)}/watch"
     body = { protocol: 1, cluster: ReusableDaemon::TITLE, known: '', wait_ms: 0, seen: seen }
-    run_agent if @daemon.parse(@daemon.post(target, body, @certname))['run'] && agent == 'idle' && server != 'failed'
+    asked = @daemon.parse(@daemon.post(target, body, @certname))['run']
+    run_agent if asked && !sighting && agent == 'idle' && server != 'failed'
   end
 
   private
@@ -44,6 +46,8 @@ class FakeMember < ScriptedMember
   def run_agent
     exchange
     outlook = @inbox['outlook'].last
+    return post('pause_confirmations', outlook['pause']['id']) if outlook['pause']
+
     order = outlook.dig('orders', @certname)
     if order
       obey(order) unless order['id'] == @done
