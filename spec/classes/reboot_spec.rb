@@ -11,7 +11,8 @@ RSpec.describe 'galera::reboot' do
 
   it 'asks the member for a reboot when the file of unattended-upgrades exists' do
     is_expected.to contain_exec('ask for a reboot because of /run/reboot-required')
-      .with_onlyif('test -e /run/reboot-required').that_notifies('Event[reboot_required]')
+      .with_onlyif('test -e /run/reboot-required').that_notifies('Event[reboot_files]')
+    is_expected.to contain_event('reboot_files').with_fire('on_notify').with_data(['/run/reboot-required'])
     is_expected.to contain_event('reboot_required').with_fire('on_notify').with_to('Galera::Host[member]')
     expect(catalogue.resource('plan_process', 'Galera::Host[member]')[:parameters])
       .to include('reboot_command' => 'shutdown -r now')

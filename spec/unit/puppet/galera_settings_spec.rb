@@ -44,6 +44,27 @@ RSpec.describe 'galera_settings' do
     expect(File.read(file)).to eq("[mysqld]\nwait_timeout = 5\n")
   end
 
+  context 'with a fake probe that is refused while init_connect has a typo' do
+    before do
+      Puppet::Type.type(:galera_settings).provider(:mariadb)
+      duties = instance_double(PuppetX::Galera::Duties)
+      allow(duties).to receive(:client_refusal) { 'it fails' if server.values['init_connect'] == 'typo' }
+      allow(PuppetX::Galera::Duties).to receive(:new).and_return(duties)
+    end
+
+    it 'takes all of such a change back, and keeps a good one' do
+      expect(tune('wait_timeout = 7', 'init_connect = typo', probe: true))
+        .to include('failed' => true, 'applied' => false, 'lockout' => 'it fails', 'restored' => true)
+      expect(server.values).to include('wait_timeout' => '28800')
+      expect(tune('init_connect = DO 1', probe: true)).to include('failed' => false, 'applied' => true)
+    end
+
+    it 'asks for a restart if a killed run has left the value' do
+      tune('init_connect = typo')
+      expect(tune('init_connect = typo', probe: true)).to include('failed' => true, 'restored' => false)
+    end
+  end
+
   it 'gives a removed setting the value of an earlier file, or else of `defaults`' do
     write('conf.d/50-server.cnf', "[mysqld]\nwait_timeout = 60\n")
     tune(changed: %w[mysqld/wait_timeout mysqld/max_connections], defaults: "wait_timeout = 1\nmax_connections = 9\n")

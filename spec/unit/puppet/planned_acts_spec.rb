@@ -40,6 +40,14 @@ RSpec.describe 'The types of planned work' do
       expect([made.plan_data['reason'], state.held?]).to eq(['a state transfer is under way', false])
     end
 
+    it 'stops a server that has all the weight only with the whole cluster' do
+      allow(PuppetX::Galera::StopObstacle).to receive(:new).and_call_original
+      allow(PuppetX::Galera::Reach).to receive(:connected?).and_return(false)
+      heavy = PuppetX::Galera::Server::Status.new(**synced.to_h, cluster_size: 3, weight: 2, cluster_weight: 2)
+      allow(server).to receive_messages(status: heavy, execute: '')
+      expect([3, 1].map { |members| apply(act(:galera_stop, members: members)).changed }).to eq([false, true])
+    end
+
     it 'does nothing for another agent run' do
       expect(apply(act(:galera_stop, run: 'earlier')).changed).to be false
       expect(state.held?).to be false
@@ -76,6 +84,13 @@ RSpec.describe 'The types of planned work' do
     it 'does not reboot for another agent run, as after the boot' do
       apply(act(:galera_reboot, run: 'earlier', command: "touch #{mark}"))
       expect(File).not_to exist(mark)
+    end
+
+    it 'does not reboot if the file that asked for it is gone' do
+      apply(act(:galera_reboot, files: [File.join(directory, 'gone')], command: "touch #{mark}"))
+      expect(File).not_to exist(mark)
+      apply(act(:galera_reboot, files: [directory], command: "touch #{mark}"))
+      expect(File).to exist(mark)
     end
 
     it 'reports an obstacle instead' do

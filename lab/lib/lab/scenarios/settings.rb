@@ -83,7 +83,8 @@ Lab::Scenario.define 'settings-fail-at-start',
     expect_in_files 'max_connections = 250', [member(3)]
     expect_failed_with(expect_databases_untouched { [run_agent(member(3))] }, failure)
 
-    note 'an outage, after which db1 has the newest data, and meets the setting when it bootstraps'
+    note 'an outage, after which db1 has the newest data, and meets such a setting when it bootstraps'
+    change_options('mysqld' => Lab::Scenario::FAILS_AT_START.merge('init_file' => '/etc/mysql/other.sql'))
     stop_one_after_another(ledger, cluster.members.reverse)
     boot(*cluster.members)
     expect_failed_with(run_together, failure)
