@@ -59,6 +59,15 @@ RSpec.describe 'galera_settings' do
       expect(tune('init_connect = DO 1', probe: true)).to include('failed' => false, 'applied' => true)
     end
 
+    it 'blames the change if the server ends with it' do
+      allow(server).to receive(:execute).and_call_original
+      allow(server).to receive(:execute).with(/SET GLOBAL/) do
+        allow(server).to receive(:execute).and_raise(Puppet::Error, 'ERROR 2002')
+        allow(server).to receive(:status).and_return(PuppetX::Galera::Server::Status.new(sql: 'none'))
+      end
+      expect(tune('wait_timeout = 7', probe: true)).to include('failed' => true, 'lockout' => 'the server has ended')
+    end
+
     it 'asks for a restart if a killed run has left the value' do
       tune('init_connect = typo')
       expect(tune('init_connect = typo', probe: true)).to include('failed' => true, 'restored' => false)

@@ -25,7 +25,7 @@ Puppet::Type.type(:galera_settings).provide(:mariadb) do
 
   def accepted=(_value)
     refuse(@refusal) if @refusal
-    @change.apply
+    apply_change
     revert if locks_clients_out?
   rescue PuppetX::Galera::Tuning::Change::Refused => e
     refuse(e.message)
@@ -42,6 +42,15 @@ Puppet::Type.type(:galera_settings).provide(:mariadb) do
   end
 
   private
+
+  # A value may also end the server, which then starts with its old file.
+  def apply_change
+    @change.apply
+  rescue Puppet::Error
+    ended = resource.probe? && server.status.sql == 'none'
+    @reverted = { 'applied' => false, 'lockout' => 'the server has ended', 'restored' => true } if ended
+    raise
+  end
 
   # A killed run may have set the values, and not probed.
   def needs_work?
