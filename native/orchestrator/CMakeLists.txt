@@ -15,7 +15,7 @@ find_path(LIBPQ_INCLUDE_DIR libpq-fe.h PATHS /usr/include/postgresql PATH_SUFFIX
 plan_layer(orchestrator_postgres
   SOURCES store/postgres/connection.cc store/postgres/database.cc store/postgres/libpq.cc store/postgres/parameters.cc
           store/postgres/rows.cc store/postgres/schema.cc store/postgres/servers.cc store/postgres/store.cc
-          standby/campaign.cc standby/election.cc
+          standby/campaign.cc standby/election.cc standby/switchover.cc
   DEPENDS orchestrator_sqlite)
 # GCC 12 mixes up the alternatives of a Result that holds a unique_ptr, when it inlines its destructor.
 set_source_files_properties(store/postgres/servers.cc standby/campaign.cc

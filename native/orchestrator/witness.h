@@ -18,6 +18,7 @@ class FileWitness final : public Witness {
   std::uint64_t epoch() const override { return epoch_; }
   Status remember(std::string_view resource) override;
   Status remember_epoch(std::uint64_t epoch) override;
+  [[nodiscard]] const std::set<std::string, std::less<>>& lines() const { return known_; }  // but for epochs
 
  private:
   explicit FileWitness(std::string path) : path_(std::move(path)) {}

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "orchestrator/standby/declaration_set.h"
 #include "orchestrator/store/contents.h"
 #include "orchestrator/store/placeholder.h"
 #include "orchestrator/store/postgres/store.h"
@@ -76,12 +77,14 @@ Status Campaign::try_round(const postgres::DeclarationSet& own, std::unique_ptr<
   if (!state) return state.error();
   if (auto done = share_declarations(own, *state); !done) return done;
   if (auto done = follow(*state); !done) return done;
+  const auto promotion = judge_promotion(*state);
+  if (!promotion) return promotion.error();
   auto live = database_->live_orchestrators();
   if (!live) return live.error();
   report_.orchestrators = std::move(live).value();
   if (std::ranges::any_of(report_.orchestrators, &postgres::LiveOrchestrator::active)) return Done{};
-  if (report_.lease != nullptr) return Done{};
-  auto store = take_over(*state);
+  if (report_.lease != nullptr || *promotion == Promotion::undecided) return Done{};
+  auto store = take_over(*state, *promotion);
   if (!store) return store.error();
   acquired = std::move(store).value();
   return Done{};
@@ -98,6 +101,7 @@ Status Campaign::connect() {
   auto opened = Database::open(std::move(primary).value(), {candidate_.lease, lease_is_over}, Database::Schema::create);
   if (!opened) return opened.error();
   database_.emplace(std::move(opened).value());
+  connected_ = Clock::now();
   next_search_ = Clock::now() + candidate_.lease / 2;
   return Done{};
 }
@@ -114,6 +118,7 @@ Status Campaign::check_primary() {
     next_search_ = Clock::now() + candidate_.lease / 2;
     if (other && other->lineage.supersedes(*lineage)) {
       newest_ = other->lineage;
+      switchover_.forget();  // two servers accept writes
       return Error{"store.unreachable", name + " is an old primary: " + other->connection->name() + " was promoted"};
     }
   }
@@ -129,6 +134,7 @@ Result<postgres::StoreState> Campaign::renew() {
   auto state = database_->state();
   if (!state) return state;
   if (!state->closed.empty()) {
+    switchover_.forget();
     return Error{"store.closed", "the store in " + database_->connection().name() + " is closed: " + state->closed};
   }
   if (report_.lease == nullptr) return state;
@@ -144,7 +150,9 @@ Status Campaign::share_declarations(const postgres::DeclarationSet& own, const p
   const auto& stored = state.declared;
   const bool newer = !stored || (own.version > stored->version && own.digest != stored->digest);
   if (newer) {
-    if (auto done = database_->publish(own); !done) return done;
+    const auto previous = stored ? database_->declared() : DeclarationSet{};
+    if (!previous) return previous.error();
+    if (auto done = database_->publish(keep_foreign_clusters(own, *previous)); !done) return done;
   } else if (report_.declared != nullptr && report_.declared->digest == stored->digest) {
     return Done{};
   }
@@ -169,11 +177,27 @@ Status Campaign::follow(const postgres::StoreState& state) {
   report_.store_id = state.store_id;
   report_.epoch = state.epoch;
   if (!has_lost_commits(state)) latest_ = state;
+  switchover_.observe(state, database_->lineage(), report_.lease != nullptr);
   return Done{};
 }
 
+// The other orchestrators have one lease to find the new primary.
+Result<Campaign::Promotion> Campaign::judge_promotion(const postgres::StoreState& state) {
+  const bool writing = switchover_.is_writing();  // first: afterwards the count of commits is final
+  const auto voucher = switchover_.voucher(state, database_->lineage());
+  if (report_.lease != nullptr || !voucher) return Promotion::none_or_lossy;
+  if (!writing && !candidate_.term.starts_with(*voucher)) {
+    candidate_.term = *voucher + random_id();
+    if (auto done = database_->heartbeat(candidate_); !done) return done.error();
+  }
+  const auto unanimous = database_->all_terms_start_with(*voucher);
+  if (!unanimous) return unanimous.error();
+  if (*unanimous) return Promotion::lossless;
+  return Clock::now() < connected_ + candidate_.lease ? Promotion::undecided : Promotion::none_or_lossy;
+}
+
 // Null if another orchestrator was faster. The store gets a connection of its own, for the server's thread.
-Result<std::unique_ptr<Store>> Campaign::take_over(const postgres::StoreState& state) {
+Result<std::unique_ptr<Store>> Campaign::take_over(const postgres::StoreState& state, Promotion promotion) {
   auto primary = postgres::connect_to_primary(options_.settings, database_->connection().host());
   if (!primary) return primary.error();
   if (primary->lineage != database_->lineage()) {
@@ -184,13 +208,19 @@ Result<std::unique_ptr<Store>> Campaign::take_over(const postgres::StoreState& s
   const auto acquired = opened->acquire(candidate_, new_birth(), has_lost_commits(state));
   if (!acquired) return acquired.error();
   if (!*acquired) return std::unique_ptr<Store>();
+  if (state.written_on != opened->lineage()) switchover_.forget();
+  // If an old primary comes back, the first member that reaches an orchestrator there causes a rollback (forks.cc).
+  if (promotion == Promotion::lossless) {
+    if (auto done = opened->accept_switchover(candidate_.term, state, epoch_leap()); !done) return done.error();
+  }
   latest_ = state;
   auto lease = std::make_shared<Lease>();
   lease->extend(renewed_ + candidate_.lease);
   report_.lease = lease;
   for (auto& one : report_.orchestrators) one.active = one.name == candidate_.name;
   opened->connection().set_timeout({kLongestCommit, [lease] { return !lease->valid(); }});
-  return postgres::make_store(std::move(opened).value(), candidate_.term, options_.local_store);
+  return postgres::make_store(std::move(opened).value(), candidate_.term, options_.local_store,
+                              switchover_.count_commits());
 }
 
 }  // namespace plan::orchestrator

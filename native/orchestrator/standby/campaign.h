@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "orchestrator/standby/role.h"
+#include "orchestrator/standby/switchover.h"
 #include "orchestrator/store/postgres/database.h"
 
 namespace plan::orchestrator {
@@ -50,7 +51,9 @@ class Campaign {
   [[nodiscard]] Result<postgres::StoreState> renew();
   [[nodiscard]] Status share_declarations(const postgres::DeclarationSet& own, const postgres::StoreState& state);
   [[nodiscard]] Status follow(const postgres::StoreState& state);
-  [[nodiscard]] Result<std::unique_ptr<Store>> take_over(const postgres::StoreState& state);
+  enum class Promotion : std::uint8_t { none_or_lossy, undecided, lossless };
+  [[nodiscard]] Result<Promotion> judge_promotion(const postgres::StoreState& state);
+  [[nodiscard]] Result<std::unique_ptr<Store>> take_over(const postgres::StoreState& state, Promotion promotion);
   [[nodiscard]] bool has_lost_commits(const postgres::StoreState& state) const;
 
   CampaignOptions options_;
@@ -59,7 +62,8 @@ class Campaign {
   std::optional<postgres::Database> database_;
   postgres::Lineage newest_;     // of all primaries that this process has seen
   postgres::StoreState latest_;  // the most advanced state that it has seen
-  Clock::time_point renewed_, next_search_, paused_until_;
+  Switchover switchover_;
+  Clock::time_point connected_, renewed_, next_search_, paused_until_;
   std::future<Result<postgres::Primary>> search_;  // for a newer primary, while the present one still works
 };
 

@@ -36,11 +36,9 @@ const json::array* array_at(const json::value& document, std::string_view key) {
   return found == nullptr ? nullptr : found->if_array();
 }
 
-}  // namespace
-
 // Most clusters have the same bundle of over 100 kB, so a declaration refers to it by its index.
-DeclarationSet pack_declarations(const std::vector<Declaration>& declarations, const std::string& directory,
-                                 bool had_clusters, std::string host) {
+DeclarationSet pack(const std::vector<Declaration>& declarations, std::uint64_t version, std::string host,
+                    const std::string& kept = {}) {
   json::array bundles, clusters;
   for (const auto& one : declarations) {
     const auto index = std::find(bundles.begin(), bundles.end(), one.bundle) - bundles.begin();
@@ -52,11 +50,40 @@ DeclarationSet pack_declarations(const std::vector<Declaration>& declarations, c
                                     {"bundle", index}});
   }
   DeclarationSet set;
-  set.version = declarations.empty() && !had_clusters ? 0 : last_change(directory);
-  set.document = json::serialize(json::object{{"bundles", std::move(bundles)}, {"clusters", std::move(clusters)}});
+  set.version = version;
+  json::object document{{"bundles", std::move(bundles)}, {"clusters", std::move(clusters)}};
+  if (!kept.empty()) document["kept"] = kept;
+  set.document = json::serialize(document);
   set.digest = Sha256().add(set.document).hex();
   set.host = std::move(host);
   return set;
+}
+
+}  // namespace
+
+DeclarationSet pack_declarations(const std::vector<Declaration>& declarations, const std::string& directory,
+                                 bool had_clusters, std::string host) {
+  return pack(declarations, declarations.empty() && !had_clusters ? 0 : last_change(directory), std::move(host));
+}
+
+DeclarationSet keep_foreign_clusters(const DeclarationSet& own, const DeclarationSet& stored) {
+  auto all = unpack_declarations(own);
+  const auto previous = unpack_declarations(stored);
+  if (!all || !previous) return own;  // this is how a damaged set is replaced
+  std::string kept;
+  for (const auto& one : *previous) {
+    if (std::ranges::count(own.ever_declared, one.title) > 0) continue;
+    if (std::ranges::count(*all, one.title, &Declaration::title) > 0) continue;
+    kept += (kept.empty() ? "" : ", ") + one.title;
+    all->push_back(one);
+  }
+  return kept.empty() ? own : pack(*all, own.version, own.host, kept);
+}
+
+std::string kept_titles(const DeclarationSet& set) {
+  const auto document = values::parse_json(set.document, kMaxDocumentBytes, 8 * values::kMaxJsonDepth);
+  const auto* kept = document && document->is_object() ? document->get_object().if_contains("kept") : nullptr;
+  return kept != nullptr && kept->is_string() ? std::string(kept->get_string()) : "";
 }
 
 Result<std::vector<Declaration>> unpack_declarations(const DeclarationSet& set) {

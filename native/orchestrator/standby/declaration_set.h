@@ -16,6 +16,10 @@ using postgres::DeclarationSet;
 // version 0 unless it `had_clusters`: a new host whose manifest declares none must not remove those of the others.
 [[nodiscard]] DeclarationSet pack_declarations(const std::vector<Declaration>& declarations,
                                                const std::string& directory, bool had_clusters, std::string host);
+// `own`, with the clusters of `stored` that its host has never declared: only a host that had a cluster removes it.
+[[nodiscard]] DeclarationSet keep_foreign_clusters(const DeclarationSet& own, const DeclarationSet& stored);
+// The titles of those clusters, separated by commas.
+[[nodiscard]] std::string kept_titles(const DeclarationSet& set);
 // Error store.damaged.
 [[nodiscard]] Result<std::vector<Declaration>> unpack_declarations(const DeclarationSet& set);
 

@@ -1,6 +1,5 @@
 // One of several orchestrators: it follows the election, and serves while it holds the lease.
 #include <algorithm>
-#include <random>
 #include <utility>
 
 #include <boost/json/serialize.hpp>
@@ -19,11 +18,8 @@ namespace plan::orchestrator {
 
 namespace {
 
-// Far more than the restarts on an old primary can add, and random enough that two copies never get the same epoch.
-std::uint64_t epoch_leap() {
-  std::random_device source;
-  return std::uniform_int_distribution<std::uint64_t>(1U << 16U, 1U << 24U)(source);
-}
+// Begins a line of the witness with the title of a cluster that this very host has declared.
+constexpr std::string_view kDeclaredHere = "declared here: ";
 
 class PostgresTenure final : public Tenure {
  public:
@@ -47,6 +43,7 @@ class PostgresTenure final : public Tenure {
  private:
   void log(LogLevel level, const std::string& text) const { options_.log({.level = level, .message = text}); }
   [[nodiscard]] std::unique_ptr<Service> idle_service();
+  [[nodiscard]] std::vector<std::string> remember_titles(const std::vector<Declaration>& declarations);
   void follow_election();
   [[nodiscard]] Status take_over(std::unique_ptr<Store> store);
   void step_down(const std::string& reason);
@@ -67,6 +64,7 @@ class PostgresTenure final : public Tenure {
   DeclarationSet own_;
   bool has_clusters_ = false;
   std::string served_digest_, compiled_digest_;
+  std::string kept_titles_;                                       // of report_.declared
   std::vector<std::shared_ptr<const engine::Program>> compiled_;  // keeps them in options_.programs
   CampaignReport report_;
   std::string announced_, witness_problem_;
@@ -85,8 +83,23 @@ std::unique_ptr<Service> PostgresTenure::idle_service() {
 void PostgresTenure::declare(const std::vector<Declaration>& declarations, const std::string& directory) {
   auto set = pack_declarations(declarations, directory, has_clusters_, campaign_.name);
   has_clusters_ = has_clusters_ || !declarations.empty();
-  own_ = {set.version, set.digest, set.host, election_ == nullptr ? set.document : ""};
+  set.ever_declared = remember_titles(declarations);
+  own_ = {set.version, set.digest, set.host, election_ == nullptr ? set.document : "", set.ever_declared};
   if (election_ != nullptr) election_->declare(std::move(set));
+}
+
+// Returns all that this host has ever declared.
+std::vector<std::string> PostgresTenure::remember_titles(const std::vector<Declaration>& declarations) {
+  for (const auto& one : declarations) {
+    const std::string line = std::string(kDeclaredHere) + one.title;
+    if (witness_.knows(line)) continue;
+    if (const auto done = witness_.remember(line); !done) log(LogLevel::error, text_of(done.error()));
+  }
+  std::vector<std::string> titles;
+  for (const auto& line : witness_.lines()) {
+    if (line.starts_with(kDeclaredHere)) titles.push_back(line.substr(kDeclaredHere.size()));
+  }
+  return titles;
 }
 
 Status PostgresTenure::prepare(http::ServerOptions& options) {
@@ -129,6 +142,7 @@ void PostgresTenure::follow_election() {
   if (report.ended_sessions > report_.ended_sessions) {
     log(LogLevel::warning, "terminated a database session that held a lock on the store for longer than the lease");
   }
+  if (report.declared != nullptr && report.declared != report_.declared) kept_titles_ = kept_titles(*report.declared);
   report_ = std::move(report);
   if (lease_ != nullptr && lease_ != report_.lease) step_down("its lease has ended");
   if (store != nullptr) {
@@ -229,7 +243,12 @@ RoleStatus PostgresTenure::role() const {
     status.orchestrators.push_back({one.name, one.version, active ? Role::active : Role::standby});
   }
   const auto* stored = report_.declared.get();
-  if (!report_.problem && stored != nullptr && stored->digest != own_.digest && stored->version >= own_.version) {
+  if (report_.problem || stored == nullptr) return status;
+  if (!kept_titles_.empty()) {
+    status.warning = stored->host + " does not declare these clusters, which stay in service: " + kept_titles_ +
+                     ". Declare the same clusters on all orchestrators' hosts. To remove one, remove it on a host "
+                     "that has declared it";
+  } else if (stored->digest != own_.digest && stored->version >= own_.version) {
     status.warning =
         "the clusters declared on this host differ from the newer ones of " + stored->host +
         ", which are in use. Declare the same clusters on all orchestrators' hosts, and run Puppet here. " +

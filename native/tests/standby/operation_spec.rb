@@ -68,6 +68,25 @@ RSpec.describe 'orchestrators on PostgreSQL' do
     expect(output).not_to include('hush')
   end
 
+  it 'keep the clusters that a new standby lacks, until a host that had them removes them', :quick do
+    %w[a b].each { |title| first.declare(tiny_cluster(title)) }
+    first.start.await_role('active')
+    %w[a c].each { |title| second.declare(tiny_cluster(title)) }
+    second.start.await_role('standby')
+    first.await_log(/using the declarations from puppet2/)
+    expect(titles(first)).to eq(%w[a b c])
+    expect(first.get('/metrics').body).to include('cluster="b"')
+    expect([first, second].map { |one| alerts(one) }).to all(match([/puppet2 does not declare .* in service: b\./]))
+
+    first.stop
+    File.delete("#{first.directory}/clusters/b.json")
+    first.declare(tiny_cluster('c'))
+    second.await_role('active')
+    first.start
+    eventually('the removal') { titles(second) == %w[a c] }
+    expect(alerts(second)).to be_empty
+  end
+
   it 'keep the clusters when a new host declares none' do
     first.declare(tiny_cluster('a'))
     first.start.await_role('active').stop

@@ -131,6 +131,24 @@ Result<bool> Database::acquire(const Candidate& candidate, const Birth& birth, b
   return row->flag(0, 0);
 }
 
+Result<bool> Database::all_terms_start_with(const std::string& prefix) {
+  const auto row =
+      connection().query("SELECT coalesce(bool_and(starts_with(term, $1)), false) FROM (SELECT DISTINCT ON (name) term"
+                         " FROM plan_orchestrator.orchestrators ORDER BY name, seen_at DESC) AS latest",
+                         Parameters().text(prefix));
+  if (!row) return row.error();
+  return row->flag(0, 0);
+}
+
+Status Database::accept_switchover(const std::string& term, const StoreState& complete, std::uint64_t epoch_leap) {
+  Parameters parameters;
+  parameters.text(term).number(complete.commits).number(complete.written_on.timeline);
+  parameters.number(lineage().timeline).number(epoch_leap);
+  return connection().execute("UPDATE plan_orchestrator.store SET timeline = $4, epoch = epoch + $5"
+                              " WHERE term = $1 AND commits = $2 AND timeline = $3",
+                              parameters);
+}
+
 Status Database::withdraw(const Candidate& candidate) {
   return connection().execute("DELETE FROM plan_orchestrator.orchestrators WHERE instance = $1",
                               Parameters().text(candidate.instance));

@@ -29,6 +29,7 @@ struct LiveOrchestrator {
 struct DeclarationSet {
   std::uint64_t version = 0;
   std::string digest, host, document;
+  std::vector<std::string> ever_declared{};  // the titles that this host has or once had; not stored
 };
 
 struct StoreState {
@@ -55,6 +56,10 @@ class Database {
   // After a heartbeat. False if the lease is held or the store is closed. Creates the store with `birth` if there is
   // none. `rolled_back`: the caller has seen commits that are gone now, and load() must report that.
   [[nodiscard]] Result<bool> acquire(const Candidate& candidate, const Birth& birth, bool rolled_back);
+  // Whether the term of every orchestrator begins like this, live or not. A later instance replaces one of its name.
+  [[nodiscard]] Result<bool> all_terms_start_with(const std::string& prefix);
+  // After acquire(): load() will not report a failover, unless the store has changed since `complete` was read.
+  [[nodiscard]] Status accept_switchover(const std::string& term, const StoreState& complete, std::uint64_t epoch_leap);
   [[nodiscard]] Status withdraw(const Candidate& candidate);
   // Terminates this user's sessions that have held a write lock on the store for longer than `age`, as that of a frozen
   // orchestrator does. Returns how many.

@@ -11,8 +11,11 @@ namespace {
 
 class PostgresStore final : public Store {
  public:
-  PostgresStore(Database database, std::string term, std::string local_path)
-      : database_(std::move(database)), term_(std::move(term)), local_path_(std::move(local_path)) {}
+  PostgresStore(Database database, std::string term, std::string local_path, std::shared_ptr<CommitCount> count)
+      : database_(std::move(database)),
+        term_(std::move(term)),
+        local_path_(std::move(local_path)),
+        count_(std::move(count)) {}
 
   Result<Contents> load() override {
     if (failure_) return *failure_;
@@ -35,6 +38,7 @@ class PostgresStore final : public Store {
     if (done) {
       ++*stored_commits_;
       ++commits_;
+      if (count_ != nullptr) count_->store(*stored_commits_);
     } else if (done.error().code != "store.full") {
       failure_ = done.error();
     }
@@ -59,6 +63,7 @@ class PostgresStore final : public Store {
  private:
   Database database_;
   std::string term_, local_path_;
+  std::shared_ptr<CommitCount> count_;
   std::optional<std::uint64_t> stored_commits_;  // the counter in the database, known after load()
   std::uint64_t commits_ = 0;
   std::optional<Error> failure_;
@@ -66,8 +71,9 @@ class PostgresStore final : public Store {
 
 }  // namespace
 
-std::unique_ptr<Store> make_store(Database database, std::string term, std::string local_path) {
-  return std::make_unique<PostgresStore>(std::move(database), std::move(term), std::move(local_path));
+std::unique_ptr<Store> make_store(Database database, std::string term, std::string local_path,
+                                  std::shared_ptr<CommitCount> count) {
+  return std::make_unique<PostgresStore>(std::move(database), std::move(term), std::move(local_path), std::move(count));
 }
 
 }  // namespace plan::orchestrator::postgres
