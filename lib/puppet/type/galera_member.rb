@@ -125,8 +125,8 @@ Puppet::Type.newtype(:galera_member) do
   end
 
   newparam(:keep) do
-    desc 'Whether data is copied before a full state transfer replaces it, if the cluster may lack some of its rows. With
-      `always` the resource fails if there is no room for that, and with `if_possible` it warns.'
+    desc 'Whether data is copied before a full state transfer replaces it, if the cluster may lack some of its rows.
+      With `always` the resource fails if there is no room for that, and with `if_possible` it warns.'
     newvalues(:always, :if_possible, :never)
     defaultto :always
   end

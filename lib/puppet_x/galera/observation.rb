@@ -147,10 +147,13 @@ module PuppetX
         return false if alive?(look)
         return true if @datadir.transfer_files? || @marks.unsynced_transfer?
 
-        state = @datadir.grastate
         return false if @state.new_history || @marks.interrupted_ddl?
-        return true if @marks.suspect?
 
+        @marks.suspect? || lost_identity?(user_data, snapshot)
+      end
+
+      def lost_identity?(user_data, snapshot)
+        state = @datadir.grastate
         !state.nil? && state['uuid'] == Datadir::NULL_UUID && user_data && (snapshot.nil? || !@datadir.incarnation.nil?)
       end
 

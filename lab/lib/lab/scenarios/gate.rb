@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 # No full state transfer destroys the last copy of a row: votes, rebuilds, and tables that do not replicate.
-
 module Lab
   # What these have in common.
   class Scenario
