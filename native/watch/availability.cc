@@ -26,12 +26,13 @@ Availability judge(const std::optional<Seen>& seen, const AvailabilityRules& rul
   const bool donor = answer.local_state == "Donor/Desynced";
   const bool briefly = donor && seen->replication && seen->replication->desynced_seconds < kBriefDonorSeconds;
   const bool synced = answer.local_state == "Synced" || (donor && (rules.when_donor || briefly));
-  if (answer.cluster_status != "Primary" || !synced) return {false, "Galera cluster node is not synced."};
+  if (answer.cluster_status != "Primary" || !synced) return {false, "Galera cluster node is not synced.", donor ? "donor" : "fault"};
   if (answer.rejects_queries) return {false, "Galera cluster node rejects queries."};
+  if (seen->probed.client.verdict == Verdict::refused) return {false, "The database server does not serve clients."};
   if (is_stuck(*seen)) return {false, "Galera cluster node has fallen behind."};
-  if (!rules.when_read_only && answer.read_only.value_or(true)) return {false, "Galera cluster node is read-only."};
-  if (donor && !rules.when_donor) return {false, "Galera cluster node is not synced. It has just become a donor."};
-  return {true, "Galera cluster node is synced."};
+  if (!rules.when_read_only && answer.read_only.value_or(true)) return {false, "Galera cluster node is read-only.", "read_only"};
+  if (donor && !rules.when_donor) return {false, "Galera cluster node is not synced. It has just become a donor.", "donor"};
+  return {true, "Galera cluster node is synced.", "available"};
 }
 
 }  // namespace
@@ -44,7 +45,7 @@ Availability availability(const std::vector<std::optional<Seen>>& seen, const Av
   }
   if (!worst.available || drained.empty()) return worst;
   const bool draining = std::any_of(seen.begin(), seen.end(), [&](const auto& one) { return one->invocation == drained; });
-  return draining ? Availability{false, "Galera cluster node is draining."} : worst;
+  return draining ? Availability{false, "Galera cluster node is draining.", "draining"} : worst;
 }
 
 }  // namespace plan::watch

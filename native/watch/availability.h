@@ -19,6 +19,7 @@ struct AvailabilityRules {
 struct Availability {
   bool available = false;
   std::string text;              // why, or why not
+  std::string cause = "fault";   // for the plan; or "available", "donor", "read_only", "draining", "disabled"
 };
 
 // `seen`: the members of this node, each with nothing where no young look is at hand. `drained`: the InvocationID of a

@@ -38,6 +38,15 @@ json::object write_seen(const Seen& seen) {
   if (answer.rejects_queries) all["rejects_queries"] = true;
   if (answer.connections_full) all["connections_full"] = true;
   if (seen.full_disk) all["full_disk"] = printable(*seen.full_disk);
+  if (answer.weight) all["weight"] = *answer.weight;
+  if (answer.sql == Sql::ok) all["client"] = text(name_of(seen.probed.client.verdict));
+  if (!seen.probed.client.cause.empty()) {
+    all["client_cause"] = seen.probed.client.cause;
+    all["client_reason"] = seen.probed.client.reason;
+  }
+  if (seen.writes_stalled) all["writes_stalled"] = true;
+  if (!seen.health_port.empty()) all["health_port"] = seen.health_port;
+  if (!seen.agent_runs) all["agent_runs"] = false;
   if (seen.last_run.noop) all["noop"] = true;
   if (seen.last_run.failed_resource) all["failed_resource"] = printable(*seen.last_run.failed_resource);
   return all;
@@ -47,7 +56,12 @@ json::object write_seen(const Seen& seen) {
 json::object write_details(const Seen& seen) {
   json::object settings;
   for (const auto& [name, value] : seen.answer.settings) settings[name] = value;
-  return {{"components", to_json(seen.components)}, {"settings", std::move(settings)}};
+  json::object all{{"components", to_json(seen.components)}, {"settings", std::move(settings)}};
+  if (seen.probed.events) {
+    auto& events = all["events"].emplace_object();
+    for (const auto& [name, state] : *seen.probed.events) events[name] = state;
+  }
+  return all;
 }
 
 // Apart from `seen`, because a change of these is no change of the member's state.
@@ -87,11 +101,15 @@ std::string write_call(const std::string& cluster, const std::string& known, std
                                       {"work", seen.work}});
 }
 
+std::string write_local_status(const std::string& cluster, const std::string& health, const Seen& seen) {
+  return json::serialize(json::object{{"cluster", cluster}, {"health", health}, {"seen", write_seen(seen)}});
+}
+
 Result<Reply> read_reply(std::string_view body) {
   const auto parsed = protocol::read_body(body);
   if (!parsed) return parsed.error();
   protocol::Fields fields(*parsed, "");
-  Reply reply{.known = fields.optional_text("known")};
+  Reply reply{.known = fields.optional_text("known"), .health = fields.optional_text("health")};
   const auto* run = fields.find("run");
   if (run != nullptr && !run->is_null()) {
     protocol::Fields why(*run, "run");

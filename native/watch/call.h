@@ -21,6 +21,7 @@ namespace plan::watch {
 struct Reply {
   std::string known;
   std::optional<std::string> run = {};   // why
+  std::string health = {};               // of the cluster; empty from orchestrators before 0.4.0
 
   bool operator==(const Reply&) const = default;
 };
@@ -28,6 +29,8 @@ struct Reply {
 [[nodiscard]] std::string watch_path(const values::ProcessIdentity& process);
 [[nodiscard]] std::string write_call(const std::string& cluster, const std::string& known, std::chrono::milliseconds wait,
                                      const Seen& seen);
+// For `puppet galera status` on this member (lib/puppet_x/galera/local_status.rb).
+[[nodiscard]] std::string write_local_status(const std::string& cluster, const std::string& health, const Seen& seen);
 [[nodiscard]] Result<Reply> read_reply(std::string_view body);
 
 }  // namespace plan::watch

@@ -10,11 +10,10 @@
 #include <utility>
 
 #include <mysql.h>
-#include <poll.h>
-#include <unistd.h>
 
 #include "watch/gcache_meter.h"
 #include "watch/server_socket.h"
+#include "watch/session.h"
 #include "watch/talk.h"
 
 namespace plan::watch {
@@ -33,12 +32,20 @@ constexpr const char* kStatus =
     " 'wsrep_cluster_state_uuid', 'wsrep_last_committed', 'wsrep_cluster_conf_id', 'wsrep_local_index', 'wsrep_ready',"
     " 'wsrep_local_recv_queue', 'wsrep_local_send_queue', 'wsrep_flow_control_paused_ns', 'wsrep_flow_control_sent',"
     " 'wsrep_flow_control_requested', 'Threads_connected', 'wsrep_replicated_bytes', 'wsrep_received_bytes',"
-    " 'wsrep_local_cached_downto')";
+    " 'wsrep_local_cached_downto', 'Threads_running')";
+// Sessions that wait for a lock or for their commit. One that waits for a row looks like one that works.
+constexpr const char* kWaiting =
+    "SELECT 'waiting_sessions', COUNT(*) FROM information_schema.PROCESSLIST"
+    " WHERE COMMAND IN ('Query', 'Execute', 'Bulk_execute') AND ID <> CONNECTION_ID() AND TIME_MS >= 100"
+    " AND (STATE RLIKE '^waiting .*(lock|flush|certif|TOI|isolation)|^commit$|^query end|^starting|total order|replicating'"
+    " OR STATE IN ('Update', 'Updating', 'Statistics') AND 0 < (SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_STATUS"
+    " WHERE VARIABLE_NAME = 'Innodb_row_lock_current_waits'))";
 // Unlike SELECT @@name, SHOW does not fail on a variable that this release lacks.
 constexpr const char* kVariables =
     "SHOW GLOBAL VARIABLES WHERE Variable_name IN ('read_only', 'max_connections', 'datadir', 'log_bin_basename',"
     " 'innodb_log_group_home_dir', 'innodb_doublewrite', 'innodb_flush_log_at_trx_commit', 'innodb_flush_method',"
-    " 'log_bin', 'sync_binlog', 'sync_frm', 'wsrep_desync', 'wsrep_on', 'wsrep_reject_queries', 'wsrep_provider_options')";
+    " 'log_bin', 'sync_binlog', 'sync_frm', 'wsrep_desync', 'wsrep_on', 'wsrep_reject_queries', 'wsrep_provider_options',"
+    " 'tx_read_only', 'transaction_read_only')";
 // Those of them that the orchestrator gets
 constexpr std::array kSettings{"innodb_doublewrite", "innodb_flush_log_at_trx_commit", "innodb_flush_method", "log_bin",
                                "sync_binlog", "sync_frm", "wsrep_desync", "wsrep_on", "wsrep_reject_queries"};
@@ -52,9 +59,6 @@ constexpr std::array kSession{"SET SESSION wsrep_sync_wait = 0, autocommit = 1",
                               "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED"};
 constexpr unsigned kTooManyConnections = 1040;
 constexpr std::string_view kNoUuid = "00000000-0000-0000-0000-000000000000";
-// Where Enterprise Linux, SUSE and MariaDB's own packages have the plugins with which accounts log in. The library knows
-// Debian's directory.
-constexpr std::array kPlugins{"/usr/lib64/mariadb/plugin", "/usr/lib64/mysql/plugin"};
 // The server answers and rejects the account, as in lib/puppet_x/galera/client.rb.
 constexpr std::array<unsigned, 12> kDenied{1045, 1130, 1131, 1251, 1275, 1524, 1698, 1820, 1862, 2059, 4150, 4151};
 
@@ -86,19 +90,6 @@ std::optional<std::int64_t> number(const Rows& rows, const std::string& name) {
   return error == std::errc() && rest == end && value >= 0 ? std::optional(value) : std::nullopt;
 }
 
-// The events of the library that came by then; 0: none.
-int wait_for(int descriptor, int awaited, Clock::time_point until) {
-  short events = 0;
-  if ((awaited & MYSQL_WAIT_READ) != 0) events |= POLLIN;
-  if ((awaited & MYSQL_WAIT_WRITE) != 0) events |= POLLOUT;
-  pollfd one{descriptor, events, 0};
-  const auto left = std::chrono::ceil<std::chrono::milliseconds>(until - Clock::now()).count();
-  if (::poll(&one, 1, static_cast<int>(std::max<std::int64_t>(left, 0))) <= 0) return 0;
-  const bool over = (one.revents & (POLLERR | POLLHUP)) != 0;      // its next call finds that out
-  return (over || (one.revents & POLLIN) != 0 ? awaited & MYSQL_WAIT_READ : 0) |
-         (over || (one.revents & POLLOUT) != 0 ? awaited & MYSQL_WAIT_WRITE : 0);
-}
-
 // Rows of name and value
 void add(MYSQL_RES* result, Rows& rows) {
   while (MYSQL_ROW row = mysql_fetch_row(result)) {
@@ -114,7 +105,17 @@ Counters read_counters(const Rows& rows) {
           .flow_control_requested = text(rows, "wsrep_flow_control_requested") == "true",
           .write_set_bytes = number(rows, "wsrep_replicated_bytes").value_or(0) + number(rows, "wsrep_received_bytes").value_or(0),
           .gcache_bytes = gcache_size(text(rows, "wsrep_provider_options").value_or("")),
-          .cached_downto = number(rows, "wsrep_local_cached_downto")};
+          .cached_downto = number(rows, "wsrep_local_cached_downto"),
+          .waiting_sessions = number(rows, "waiting_sessions").value_or(0)};
+}
+
+std::optional<std::int64_t> read_weight(const Rows& rows) {
+  constexpr std::string_view kName = "pc.weight = ";
+  const std::string options = text(rows, "wsrep_provider_options").value_or("");
+  const auto found = options.find(kName);
+  if (found == std::string::npos) return std::nullopt;
+  const auto begin = found + kName.size();
+  return number({{"weight", options.substr(begin, options.find(';', begin) - begin)}}, "weight");
 }
 
 std::vector<std::string> read_directories(const Rows& rows) {
@@ -157,6 +158,8 @@ Answer read(const Rows& rows) {
   if (answer.state_uuid == kNoUuid) answer.state_uuid.reset();
   // MariaDB 12 has more kinds of read-only than one.
   if (const auto value = text(rows, "read_only")) answer.read_only = *value != "OFF" && *value != "0";
+  if (text(rows, "tx_read_only") == "ON" || text(rows, "transaction_read_only") == "ON") answer.read_only = true;
+  answer.weight = read_weight(rows);
   // During an incremental transfer the server replays views of which it was no member.
   if (number(rows, "wsrep_local_index")) answer.view = number(rows, "wsrep_cluster_conf_id");
   answer.rejects_queries =
@@ -182,6 +185,8 @@ struct Database::State {
   Clock::duration limit = kPatience; // after which it is given up
   bool on_reserve = false;           // the connection may be the one that is reserved for administrators
   Clock::time_point no_component_before{};
+  bool used_option_files = false;
+  std::optional<std::int64_t> seqno; // of the last answer
 
   void hang_up();
   Talk<Answer> begin_talk();
@@ -198,11 +203,9 @@ Database::~Database() = default;
 Operation<MYSQL*> Database::State::log_in(const std::string& socket, bool by_option_files) {
   connection.reset(mysql_init(nullptr));
   const unsigned protocol = MYSQL_PROTOCOL_SOCKET;
-  mysql_optionsv(connection.get(), MYSQL_OPT_NONBLOCK, nullptr);
+  prepare_connection(connection.get());
   mysql_optionsv(connection.get(), MYSQL_OPT_PROTOCOL, &protocol);
-  for (const char* directory : kPlugins) {
-    if (::access(directory, X_OK) == 0) mysql_optionsv(connection.get(), MYSQL_PLUGIN_DIR, directory);
-  }
+  used_option_files = by_option_files;
   if (by_option_files) mysql_optionsv(connection.get(), MYSQL_READ_DEFAULT_GROUP, "mysql");
   const char* user = by_option_files ? nullptr : "root";
   return {.begin = [this, user, socket](MYSQL** done) {
@@ -244,11 +247,14 @@ Talk<Answer> Database::State::begin_talk() {
     }
   }
   Rows rows;
-  for (const char* query : {kStatus, kVariables}) {
+  for (const char* query : {kStatus, kVariables, kWaiting}) {
+    // The list of sessions is costly on a busy server, and matters only while nothing commits.
+    if (query == kWaiting && (number(rows, "wsrep_last_committed") != seqno || number(rows, "Threads_running").value_or(0) < 2)) break;
     Operation<int> question = ask(query);
     const bool failed = co_await question != 0;
     Operation<MYSQL_RES*> reply = take_rows();
     const std::unique_ptr<MYSQL_RES, FreeResult> result(failed ? nullptr : co_await reply);
+    if (!result && query == kWaiting) break;   // a server that rejects queries
     if (!result || mysql_num_fields(result.get()) < 2) {
       connection.reset();
       co_return Answer{.sql = Sql::silent};
@@ -256,7 +262,10 @@ Talk<Answer> Database::State::begin_talk() {
     add(result.get(), rows);
   }
   on_reserve = free_connections(rows) < 0;
-  co_return read(rows);
+  Answer answer = read(rows);
+  answer.by_option_files = used_option_files;
+  seqno = answer.seqno;
+  co_return answer;
 }
 
 Talk<std::optional<Component>> Database::State::ask_for_component() {

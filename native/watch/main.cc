@@ -11,6 +11,8 @@
 
 #include "base/openssl.h"
 #include "transport/client.h"
+#include "watch/client_probe.h"
+#include "watch/database.h"
 #include "watch/log.h"
 #include "watch/service.h"
 
@@ -28,6 +30,7 @@ constexpr std::string_view kUsage =
     "  --health-port PORT              answer health checks of load balancers: 200 when Synced and open to clients, else 503\n"
     "  --available-when-donor          200 also while the member is a donor, or desynced\n"
     "  --unavailable-when-read-only    503 while the server is read-only\n"
+    "  --probe PID                     check once whether this server serves a client: prints served, refused or unknown\n"
     "  --cards DIRECTORY               where agent runs write the watcher's settings (default: /var/lib/galera-watch)\n"
     "  --version                       print the version and exit\n"
     "  --help                          print this help and exit\n";
@@ -37,10 +40,11 @@ int wrong_use(const std::string& what) {
   return kWrongUse;
 }
 
-std::optional<std::uint16_t> read_port(std::string_view text) {
-  std::uint16_t port = 0;
-  const auto [rest, error] = std::from_chars(text.data(), text.data() + text.size(), port);
-  return error == std::errc() && rest == text.data() + text.size() && port != 0 ? std::optional(port) : std::nullopt;
+template <class Number>
+std::optional<Number> read_positive(std::string_view text) {
+  Number number = 0;
+  const auto [rest, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  return error == std::errc() && rest == text.data() + text.size() && number > 0 ? std::optional(number) : std::nullopt;
 }
 
 // A small program stays small: one heap for all threads, of which the unused end is given back.
@@ -49,9 +53,17 @@ void limit_memory() {
   mallopt(M_TRIM_THRESHOLD, 64 * 1024);
 }
 
+int probe_once(int pid, const std::string& directory) {
+  using namespace plan::watch;
+  const Answer answer = Database().ask(pid);
+  ClientCheck check{.reason = "the server is not Synced, has no free connection, or does not answer root"};
+  if (const auto target = probe_target(pid, answer)) check = ClientProbe(directory).run(*target).client;
+  else if (answer.local_state == "Synced" && answer.rejects_queries) check = {.verdict = Verdict::refused, .reason = "it rejects queries"};
+  std::cout << name_of(check.verdict) << (check.reason.empty() ? "" : ": ") << check.reason << '\n';
+  return check.verdict == Verdict::served ? 0 : 1;
+}
+
 int run(const plan::watch::Options& options) {
-  std::signal(SIGPIPE, SIG_IGN);
-  setenv("HOME", "/root", 0);   // where root's option files are
   plan::transport::initialize();
   const auto done = plan::watch::run_service(options);
   if (done) return 0;
@@ -64,7 +76,10 @@ int run(const plan::watch::Options& options) {
 int main(int argc, char** argv) {
   limit_memory();
   plan::initialize_openssl();
+  std::signal(SIGPIPE, SIG_IGN);
+  setenv("HOME", "/root", 0);   // where root's option files are
   plan::watch::Options options;
+  std::optional<int> probed;
   const std::vector<std::string_view> words(argv + 1, argv + argc);
   for (std::size_t i = 0; i < words.size(); ++i) {
     const std::string_view word = words[i];
@@ -83,15 +98,20 @@ int main(int argc, char** argv) {
       options.rules.when_donor = true;
     } else if (word == "--unavailable-when-read-only") {
       options.rules.when_read_only = false;
+    } else if (word == "--probe" && has_value) {
+      probed = read_positive<int>(words[++i]);
+      if (!probed) return wrong_use("'" + std::string(words[i]) + "' is not a process ID");
     } else if (word == "--cards" && has_value) {
       options.cards = words[++i];
     } else if (word == "--health-port" && has_value) {
-      options.health_port = read_port(words[++i]);
+      options.health_port = read_positive<std::uint16_t>(words[++i]);
       if (!options.health_port) return wrong_use("'" + std::string(words[i]) + "' is not a TCP port");
     } else {
       return wrong_use("unknown argument '" + std::string(word) + "', or its value is missing");
     }
   }
+  if (probed) return probe_once(*probed, options.cards);
+  options.watcher.probe = options.cards;
   options.watcher.components = options.cards + "/" + std::string(plan::watch::kComponentsFile);
   options.watcher.status = "/var/lib/galera-member/status";
   return run(options);

@@ -12,9 +12,11 @@
 #include "watch/disk_space.h"
 #include "watch/gcache_meter.h"
 #include "watch/log.h"
+#include "watch/prober.h"
 #include "watch/puppet_agent.h"
 #include "watch/replication_meter.h"
 #include "watch/server_state.h"
+#include "watch/stall_meter.h"
 #include "watch/status_files.h"
 #include "watch/systemd.h"
 
@@ -49,6 +51,8 @@ struct Observer::State {
   const std::string released;
   ComponentRecorder recorder;
   StatusFiles status_files;
+  std::unique_ptr<Prober> prober;
+  StallMeter stall_meter = {};
   ReplicationMeter meter = {};
   GcacheMeter gcache_meter = {};
   const std::string boot = boot_id();
@@ -70,10 +74,11 @@ struct Observer::State {
   Seen seen_with(Server server, Answer answer, const std::string& invocation);
 };
 
-Observer::Observer(const Card& card, std::string released, std::string components, std::string status)
+Observer::Observer(const Card& card, std::string released, std::string components, std::string status, const std::string& probe)
     : state_(new State{.service = card.service, .agent = card.agent, .released = std::move(released),
                        .recorder = ComponentRecorder(std::move(components)),
-                       .status_files = StatusFiles(std::move(status))}) {}
+                       .status_files = StatusFiles(std::move(status)),
+                       .prober = probe.empty() ? nullptr : std::make_unique<Prober>(probe)}) {}
 Observer::~Observer() = default;
 
 Status Observer::State::connect() {
@@ -147,6 +152,8 @@ Seen Observer::State::seen_with(Server server, Answer answer, const std::string&
             .invocation = invocation};
   seen.replication = meter.measure(seen.answer, Clock::now());
   seen.gcache = gcache_meter.measure(seen.answer, Clock::now());
+  seen.writes_stalled = stall_meter.is_stalled(seen.answer, Clock::now());
+  if (prober) seen.probed = prober->poll(probe_target(last.main_pid, seen.answer)).value_or(Probed{});
   seen.full_disk = first_full(seen.answer.directories);
   seen.components = recorder.records();
   seen.last_run = last_run(agent);
@@ -162,9 +169,10 @@ Result<Seen> Observer::State::look_without_systemd(const Error& error) {
 }
 
 void Observer::wait(std::chrono::milliseconds time, int wakeup) {
-  std::array<pollfd, 3> all{{{wakeup, POLLIN, 0}, {-1, POLLIN, 0}, {-1, POLLIN, 0}}};
+  std::array<pollfd, 4> all{{{wakeup, POLLIN, 0}, {-1, POLLIN, 0}, {-1, POLLIN, 0}, {-1, POLLIN, 0}}};
   if (state_->systemd) all[1].fd = state_->systemd->descriptor();
   all[2].fd = state_->database.descriptor();   // it is silent until it is asked, or ends
+  if (state_->prober && state_->sql == Sql::ok) all[3].fd = state_->prober->descriptor();
   ::poll(all.data(), all.size(), static_cast<int>(time.count()));
 }
 

@@ -16,8 +16,8 @@ namespace plan::watch {
 class Observer {
  public:
   // `released`: the file without which an agent run keeps the server stopped. `components`: the file that records them.
-  // `status`: the directory with the status files of backups and jobs.
-  Observer(const Card& card, std::string released, std::string components, std::string status);
+  // `status`: the directory with the status files of backups and jobs. `probe`: that of the client probe; empty: no probes.
+  Observer(const Card& card, std::string released, std::string components, std::string status, const std::string& probe);
   ~Observer();
   Observer(const Observer&) = delete;
   Observer& operator=(const Observer&) = delete;

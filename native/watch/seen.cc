@@ -41,6 +41,16 @@ std::string_view name_of(AgentState agent) {
   return {};
 }
 
+std::string_view name_of(Verdict verdict) {
+  switch (verdict) {
+    case Verdict::served: return "served";
+    case Verdict::refused: return "refused";
+    case Verdict::unknown: return "unknown";
+  }
+  PLAN_ASSERT(false);
+  return {};
+}
+
 std::string printable(std::string_view text) {
   constexpr std::size_t kMaxBytes = 256;
   std::string result(text.substr(0, kMaxBytes));

@@ -31,10 +31,12 @@ enum class Sql : std::uint8_t {
   none,      // no server runs, or it listens on no socket yet
 };
 enum class AgentState : std::uint8_t { idle, running, disabled };
+enum class Verdict : std::uint8_t { served, refused, unknown };
 
 [[nodiscard]] std::string_view name_of(Server server);
 [[nodiscard]] std::string_view name_of(Sql sql);
 [[nodiscard]] std::string_view name_of(AgentState agent);
+[[nodiscard]] std::string_view name_of(Verdict verdict);
 
 // The status variables wsrep_local_…_queue and wsrep_flow_control_…, and those about the gcache
 struct Counters {
@@ -46,6 +48,7 @@ struct Counters {
   std::int64_t write_set_bytes = 0;                     // replicated and received since the server started
   std::optional<std::int64_t> gcache_bytes = {};        // the provider's option gcache.size
   std::optional<std::int64_t> cached_downto = {};       // nothing while the gcache is empty
+  std::int64_t waiting_sessions = 0;                    // counted only while nothing commits
 
   bool operator==(const Counters&) const = default;
 };
@@ -87,6 +90,8 @@ struct Answer {
   Counters counters = {};
   std::map<std::string, std::string> settings = {}; // global variables that the plan judges
   std::vector<std::string> directories = {};        // where a commit writes
+  std::optional<std::int64_t> weight = {};          // the provider's option pc.weight
+  bool by_option_files = false;                     // root's login needed them
 
   bool operator==(const Answer&) const = default;
 };
@@ -97,6 +102,25 @@ struct LastRun {
   std::optional<std::string> failed_resource = {};
 
   bool operator==(const LastRun&) const = default;
+};
+
+// What the client probe found. The plan chooses its advice by `cause`.
+struct ClientCheck {
+  Verdict verdict = Verdict::unknown;
+  std::string cause = {};
+  std::string reason = {};
+
+  bool operator==(const ClientCheck&) const = default;
+};
+
+// By name: "runs", "enabled" (but the scheduler is off), "replica" (left to another member) or "disabled"
+using ScheduledEvents = std::map<std::string, std::string>;
+
+struct Probed {
+  ClientCheck client = {};
+  std::optional<ScheduledEvents> events = {};
+
+  bool operator==(const Probed&) const = default;
 };
 
 struct Seen {
@@ -111,6 +135,10 @@ struct Seen {
   ComponentRecords components = {};
   LastRun last_run = {};
   boost::json::object work = {};               // status files, by name
+  Probed probed = {};
+  bool writes_stalled = false;
+  bool agent_runs = true;                      // the watcher starts them
+  std::string health_port = {};                // Availability::cause; empty without a port
 
   bool operator==(const Seen&) const = default;
 };

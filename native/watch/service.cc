@@ -1,6 +1,7 @@
 #include "watch/service.h"
 
 #include <array>
+#include <atomic>
 #include <chrono>
 #include <csignal>
 #include <filesystem>
@@ -56,17 +57,19 @@ void drain(const Descriptor& events) {
 
 class Service {
  public:
-  explicit Service(const Options& options) : options_(options), board_(options.cards, options.watcher) {}
+  explicit Service(const Options& options) : options_(options), board_(options.cards, watcher_settings()) {}
   Status run();
 
  private:
   void delay_daemon(const Descriptor& stop) const;
   void open_health();
-  [[nodiscard]] Availability available() const;
+  [[nodiscard]] WatcherSettings watcher_settings() const;
+  [[nodiscard]] Availability available(const std::vector<std::optional<Seen>>& seen) const;
   Availability answer_check(const std::string& peer);
   void tell_systemd() const;
 
   const Options& options_;
+  std::atomic<bool> port_closed_ = false;
   Board board_;
   CheckLog checks_{options_.watcher.runs + "/health-checks.json"};   // used only by the thread of the next one
   std::unique_ptr<HealthServer> health_;
@@ -104,6 +107,7 @@ void Service::delay_daemon(const Descriptor& stop) const {
 void Service::open_health() {
   if (health_ || !options_.health_port) return;
   auto opened = HealthServer::listen(*options_.health_port, [this](const std::string& peer) { return answer_check(peer); });
+  port_closed_ = !opened;
   if (!opened) {
     port_.say(Level::error, text_of(opened.error()));
     return;
@@ -112,16 +116,25 @@ void Service::open_health() {
   say(Level::info, "health checks are answered on port " + std::to_string(health_->port()));
 }
 
-Availability Service::available() const {
+// The orchestrator gets the very answer that load balancers get.
+WatcherSettings Service::watcher_settings() const {
+  WatcherSettings settings = options_.watcher;
+  if (options_.health_port) {
+    settings.health_port = [this](const Seen& seen) { return port_closed_ ? "closed" : available({seen}).cause; };
+  }
+  return settings;
+}
+
+Availability Service::available(const std::vector<std::optional<Seen>>& seen) const {
   std::error_code unknown;
-  if (std::filesystem::exists(options_.maintenance, unknown)) return {false, "This node is manually disabled."};
+  if (std::filesystem::exists(options_.maintenance, unknown)) return {false, "This node is manually disabled.", "disabled"};
   std::string drained;
   std::ifstream(options_.drained) >> drained;
-  return availability(board_.seen(kFresh), options_.rules, drained);
+  return availability(seen, options_.rules, drained);
 }
 
 Availability Service::answer_check(const std::string& peer) {
-  Availability answer = available();
+  Availability answer = available(board_.seen(kFresh));
   checks_.record(peer, answer.available, CheckLog::Clock::now());
   return answer;
 }

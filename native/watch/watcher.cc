@@ -23,6 +23,7 @@ namespace {
 constexpr std::chrono::milliseconds kPeriod{1000};   // of looks
 constexpr std::chrono::milliseconds kLeastPause{50};   // however much happens
 constexpr std::chrono::seconds kReplyAge{15};          // an orchestrator that went silent asks for nothing any more
+constexpr std::chrono::seconds kHealthAge{11};         // two held calls
 constexpr std::chrono::seconds kUntilFirstRun{2};      // for the orchestrator to hear all that boot, and to ask for a run
 constexpr std::chrono::seconds kDaemonDelay{15};       // at most, if that run has begun
 
@@ -32,19 +33,32 @@ std::function<double()> chance() {
   };
 }
 
+bool replace_file(const std::string& path, const std::string& content) {
+  const std::string written = path + ".new";
+  std::ofstream file(written, std::ios::binary | std::ios::trunc);
+  file << content;
+  file.close();
+  std::error_code failed;
+  if (file) std::filesystem::rename(written, path, failed);
+  return file && !failed;
+}
+
 }  // namespace
 
 struct Watcher::State {
   using Clock = Watcher::Clock;
   State(Card given, const std::string& name, const WatcherSettings& settings)
       : card(std::move(given)), runs_file(settings.runs + "/" + name + ".runs"), agent_runs(settings.agent_runs),
-        observer(card, settings.released, settings.components, settings.status),
+        status_file(settings.runs + "/" + name + ".status"), health_port(settings.health_port),
+        observer(card, settings.released, settings.components, settings.status, settings.probe),
         pacing(card.agent.interval, chance()), conditions(settings.unreachable),
         teller(card, [this] { alarm.ring(); }) {}
 
   const Card card;
   const std::string runs_file;
   const bool agent_runs;
+  const std::string status_file;
+  const std::function<std::string(const Seen&)> health_port;
   const Alarm alarm;
   const Clock::time_point created = Clock::now();
   std::atomic<bool> stopping = false;
@@ -63,11 +77,12 @@ struct Watcher::State {
   AgentState agent = AgentState::idle;
   Clock::time_point agent_changed{};
   bool counted = false;       // the run that is under way, for pacing
-  Topic blind, idle;
+  Topic blind, idle, unwritten;
   std::thread thread;
 
   void run();
   void look();
+  void publish(const Seen& found);
   void note_agent(AgentState now);
   Clock::time_point start_agent_when_due();
   void count_run(const std::string& reason, Clock::time_point now);
@@ -121,7 +136,12 @@ void Watcher::State::run() {
 }
 
 void Watcher::State::look() {
-  const auto found = observer.look();
+  auto found = observer.look();
+  if (found) {
+    found->agent_runs = agent_runs;
+    if (health_port) found->health_port = health_port(*found);
+    publish(*found);
+  }
   const std::lock_guard lock(mutex);
   looked = Clock::now();
   if (!found) {
@@ -135,6 +155,14 @@ void Watcher::State::look() {
   teller.tell(*found);
   seen = *found;
   seen_at = looked;
+}
+
+// Written after each poll: the age of the file shows whether it is current.
+void Watcher::State::publish(const Seen& found) {
+  const auto told = teller.told();
+  const bool fresh = told && Clock::now() <= told->asked + kHealthAge;
+  if (replace_file(status_file, write_local_status(card.cluster, fresh ? told->reply.health : "", found))) unwritten.over();
+  else unwritten.say(Level::warning, "cannot write " + status_file);
 }
 
 void Watcher::State::note_agent(AgentState now) {
@@ -208,13 +236,7 @@ void Watcher::State::restore() {
 }
 
 void Watcher::State::save() const {
-  const std::string written = runs_file + ".new";
-  std::ofstream file(written, std::ios::binary | std::ios::trunc);
-  file << pacing.snapshot();
-  file.close();
-  std::error_code failed;
-  if (file) std::filesystem::rename(written, runs_file, failed);
-  if (!file || failed) say(Level::warning, "cannot write " + runs_file);
+  if (!replace_file(runs_file, pacing.snapshot())) say(Level::warning, "cannot write " + runs_file);
 }
 
 }  // namespace plan::watch

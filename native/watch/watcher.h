@@ -1,8 +1,10 @@
 // Watches one member: looks at it every second and whenever something happens, keeps the orchestrator informed, and starts an
-// agent run when that asks for one. It decides nothing else, and changes nothing on the machine but its own files.
+// agent run when that asks for one. It decides nothing else, and changes nothing on the machine but its own files and the
+// account of its client probe.
 #pragma once
 
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -20,6 +22,8 @@ struct WatcherSettings {
   std::string status = {};                                    // the directory of the status files
   bool agent_runs = true;                                     // are any to be started?
   std::string unreachable = "/run/galera-member/unreachable"; // the members that the last agent run could not reach
+  std::string probe = {};                                     // the directory of the client probe; empty: no probes
+  std::function<std::string(const Seen&)> health_port = {};   // how that answers for a member in this state
 };
 
 class Watcher {

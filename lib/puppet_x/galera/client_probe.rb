@@ -13,7 +13,7 @@ module PuppetX
 
       # +pid+: of the database server. The verdict is 'unknown' if the program is missing or has no probe yet.
       def self.run(pid, program: PROGRAM)
-        result = Command.run(program, '--probe', pid.to_s, timeout: TIMEOUT)
+        result = Command.run(program, '--probe', pid.to_s, timeout: TIMEOUT, env: { 'HOME' => '/root' })
         verdict, _, reason = result.out.strip.partition(': ')
         return new(verdict, reason) if VERDICTS.include?(verdict)
 

@@ -300,7 +300,14 @@ std::optional<boost::json::value> Service::call(const Watched& watched, bool ove
   if (number == watched.known && !over) return std::nullopt;
   boost::json::value run;
   if (!call.reason.empty()) run = {{"reason", call.reason}};
-  return boost::json::object{{"protocol", protocol::kProtocolVersion}, {"known", number}, {"run", std::move(run)}};
+  boost::json::object reply{{"protocol", protocol::kProtocolVersion}, {"known", number}, {"run", std::move(run)}};
+  // For the status on members, which may not read the overview.
+  const auto process = state_->processes.find(watched.key.process);
+  if (process != state_->processes.end() && process->second.engine && process->second.view.answer.is_object()) {
+    const Told last{boost::json::object{{"health", process->second.view.answer.at("health")}}, true};
+    reply["health"] = State::health_of(process->second, last, "");
+  }
+  return reply;
 }
 
 // ------------------------------------------------------------------------------------------------ what the plan makes of it

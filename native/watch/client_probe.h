@@ -1,0 +1,59 @@
+// Finds out whether an ordinary client is served: it logs in at the member's own address and port with an account that
+// has no privileges, and runs a query.
+//
+// Only a failure that every such client would have is `refused`, and only on a member where the probe has succeeded
+// before. Any other is `unknown`: a site may work in a way that the probe does not know. One thread owns it.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+
+#include "watch/probe_account.h"
+#include "watch/seen.h"
+#include "watch/session.h"
+
+namespace plan::watch {
+
+// What the probe must know of a server that has answered.
+struct ProbeTarget {
+  int pid = 0;
+  bool by_option_files = false;  // how root logs in
+  bool may_create_account = false;
+
+  bool operator==(const ProbeTarget&) const = default;
+};
+
+// Nothing unless the server should serve clients, by its own account.
+[[nodiscard]] std::optional<ProbeTarget> probe_target(int pid, const Answer& answer);
+
+// Where clients on other machines connect. Nothing if the server listens only on the loopback interface.
+[[nodiscard]] std::optional<std::string> client_host(const std::string& bind_address, const std::string& node_address);
+
+class ClientProbe {
+ public:
+  using Clock = std::chrono::steady_clock;
+
+  static constexpr std::chrono::seconds kTimeout{4};
+
+  // `directory` has the probe's files, among them `client-address` if the site has set one.
+  explicit ClientProbe(std::string directory) : directory_(std::move(directory)) {}
+
+  Probed run(const ProbeTarget& target);
+
+ private:
+  // A failed login, which the server logs, and counts towards max_connect_errors
+  struct Rejection {
+    std::string circumstances;
+    ClientCheck result;
+    Clock::time_point first, last;
+  };
+
+  ClientCheck check(Session& session, const ProbeTarget& target);
+  [[nodiscard]] ClientCheck weigh(ClientCheck result) const;
+
+  std::string directory_;
+  std::optional<Rejection> rejection_;
+};
+
+}  // namespace plan::watch

@@ -1,0 +1,97 @@
+#include "watch/probe_account.h"
+
+#include <array>
+#include <random>
+#include <set>
+#include <string_view>
+#include <system_error>
+
+#include <fcntl.h>
+#include <openssl/sha.h>
+#include <sys/file.h>
+
+#include "watch/descriptor.h"
+
+namespace plan::watch {
+namespace {
+
+constexpr std::size_t kPasswordLength = 64;
+constexpr unsigned kHashRefused = 1290;  // by strict_password_validation
+// Bit 33 is CONNECTION ADMIN.
+constexpr const char* kAccounts = "SELECT User, QUOTE(Host), JSON_VALUE(Priv, '$.authentication_string'), Priv,"
+                                  " CAST(JSON_VALUE(Priv, '$.access') AS UNSIGNED) >> 33 & 1"
+                                  " FROM mysql.global_priv WHERE User IN ('', 'galera_probe')";
+
+// As many characters of each class, for password validation plugins.
+std::string new_password() {
+  constexpr std::array<std::string_view, 4> kClasses{"abcdefghijklmnopqrstuvwxyz", "ABCDEFGHIJKLMNOPQRSTUVWXYZ",
+                                                     "0123456789", "!#%+,-.:=?@_"};
+  std::random_device random("/dev/urandom");
+  std::string password;
+  for (std::size_t i = 0; i < kPasswordLength; ++i) {
+    const auto characters = kClasses.at(i % kClasses.size());
+    password += characters[random() % characters.size()];
+  }
+  return password;
+}
+
+// As mysql_native_password stores it.
+std::string hash_of(const std::string& password) {
+  std::array<unsigned char, SHA_DIGEST_LENGTH> once{}, twice{};
+  SHA1(reinterpret_cast<const unsigned char*>(password.data()), password.size(), once.data());
+  SHA1(once.data(), once.size(), twice.data());
+  constexpr std::string_view kDigits = "0123456789ABCDEF";
+  std::string hash = "*";
+  for (const unsigned byte : twice) hash += {kDigits[byte / 16], kDigits[byte % 16]};
+  return hash;
+}
+
+// ALTER keeps what an operator has granted.
+SqlResult define(Session& root, const std::string& host, bool exists, const std::string& password) {
+  const auto with = [&](const std::string& secret) {
+    return root.run(std::string("SET SESSION wsrep_on = OFF, sql_log_bin = 0, old_passwords = 0;"
+                                " SET SESSION TRANSACTION READ WRITE; ") +
+                    (exists ? "ALTER" : "CREATE") + " USER " + ProbeAccount::kName + "@" + host +
+                    " IDENTIFIED VIA mysql_native_password USING " + secret + " PASSWORD EXPIRE NEVER");
+  };
+  const auto hashed = with("'" + hash_of(password) + "'");
+  return hashed.error == kHashRefused ? with("PASSWORD('" + password + "')") : hashed;
+}
+
+Error file_error(const std::string& path) { return {"probe", path + ": " + std::generic_category().message(errno)}; }
+
+}  // namespace
+
+Result<ProbeAccount> ensure_probe_account(Session& root, const std::string& directory, bool may_create) {
+  const std::string path = directory + "/probe-password";
+  // The service and an agent run may probe at the same time.
+  const Descriptor file(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
+  if (!file.valid() || ::flock(file.get(), LOCK_EX) != 0) return file_error(path);
+  ProbeAccount account{std::string(kPasswordLength, ' ')};
+  if (::pread(file.get(), account.password.data(), kPasswordLength, 0) < 0) return file_error(path);
+
+  const auto found = root.run(kAccounts);
+  if (!found.ok()) return Error{"probe", found.message};
+  // An anonymous account with a more specific host would take the login.
+  std::set<std::string> hosts{"'%'"}, existing, usable;
+  for (const auto& row : found.rows) {
+    hosts.insert(row.at(1));
+    if (row.at(0).empty()) continue;
+    existing.insert(row.at(1));
+    if (row.at(2) == hash_of(account.password)) usable.insert(row.at(1));
+    account.definition += row.at(3);
+    account.skips_init_connect = account.skips_init_connect || row.at(4) == "1";
+  }
+  if (usable == hosts) return account;
+  if (!may_create) return Error{"probe", "the server is not Synced, or its disk is full"};
+
+  account.password = new_password();
+  if (::pwrite(file.get(), account.password.data(), kPasswordLength, 0) < 0) return file_error(path);
+  for (const auto& host : hosts) {
+    const auto defined = define(root, host, existing.contains(host), account.password);
+    if (!defined.ok()) return Error{"probe", defined.message};
+  }
+  return account;
+}
+
+}  // namespace plan::watch
