@@ -17,9 +17,9 @@ namespace {
 
 constexpr std::size_t kPasswordLength = 64;
 constexpr unsigned kHashRefused = 1290;  // by strict_password_validation
-// Bit 33 is CONNECTION ADMIN.
+// Bit 32 is CONNECTION ADMIN.
 constexpr const char* kAccounts = "SELECT User, QUOTE(Host), JSON_VALUE(Priv, '$.authentication_string'), Priv,"
-                                  " CAST(JSON_VALUE(Priv, '$.access') AS UNSIGNED) >> 33 & 1"
+                                  " CAST(JSON_VALUE(Priv, '$.access') AS UNSIGNED) >> 32 & 1"
                                   " FROM mysql.global_priv WHERE User IN ('', 'galera_probe')";
 
 // As many characters of each class, for password validation plugins.
@@ -80,7 +80,7 @@ Result<ProbeAccount> ensure_probe_account(Session& root, const std::string& dire
     existing.insert(row.at(1));
     if (row.at(2) == hash_of(account.password)) usable.insert(row.at(1));
     account.definition += row.at(3);
-    account.skips_init_connect = account.skips_init_connect || row.at(4) == "1";
+    account.skips_init_connect = row.at(4) == "1" && (account.skips_init_connect || existing.size() == 1);
   }
   if (usable == hosts) return account;
   if (!may_create) return Error{"probe", "the server is not Synced, or its disk is full"};

@@ -1,0 +1,36 @@
+# frozen_string_literal: true
+
+require 'json'
+require_relative '../background/status_file'
+
+module PuppetX
+  module Galera
+    class Comparison
+      # What comparisons have found wrong with this member's data. The watcher reports the file, so a finding stays in
+      # the status until a later comparison decides that table, or the data is replaced.
+      class Findings
+        # The watcher drops a status file of more than 16 KiB.
+        MAX_BYTES = 8000
+
+        def initialize(directory: Background::StatusFile::DIRECTORY)
+          @file = Background::StatusFile.new('findings', directory: directory)
+        end
+
+        # +found+: see Tally#findings_of. +undecided+: the keys of tables that the comparison could not check.
+        def record(found, undecided)
+          kept = @file.read.fetch('tables', []).select { |one| undecided.include?(one['key']) }
+          all = (kept + found).partition { |one| one['replicated'] }.flatten
+          return clear if all.empty?
+
+          bytes = 0
+          @file.write('tables' => all.take_while { |one| (bytes += JSON.generate(one).bytesize) <= MAX_BYTES },
+                      'count' => all.size)
+        end
+
+        def clear
+          @file.remove
+        end
+      end
+    end
+  end
+end
