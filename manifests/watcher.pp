@@ -3,7 +3,7 @@
 # `galera-watch` checks the database server or the arbitrator every second, and whenever systemd reports a change. When
 # the orchestrator asks for it, the service starts an agent run that applies only the member's own resources, never two
 # at once, and none while Puppet is disabled. It decides nothing about the cluster, and is optional:
-# without it, a member reports only during its agent runs.
+# without it, a member reports only during its agent runs, and the cluster's health is unknown.
 #
 # The service can also answer the health checks of load balancers, as the script `clustercheck` does.
 #
@@ -22,6 +22,10 @@
 #   Whether the answer is 200 also while the member is a donor or desynced.
 # @param available_when_read_only
 #   Whether the answer is 200 also while the server is read-only.
+# @param client_address
+#   Where the watcher logs in as an ordinary client: an address, or the path of the server's socket. Set it if clients
+#   connect only from the member itself, such as through a local proxy. Default: the member's address, or the one in
+#   `bind-address`.
 #
 # @example A health check for HAProxy, in Hiera
 #   # galera::watcher::health_port: 9200
@@ -32,6 +36,8 @@ class galera::watcher (
   Optional[Integer[1, 65535]] $health_port              = undef,
   Boolean                     $available_when_donor     = false,
   Boolean                     $available_when_read_only = true,
+
+  Optional[Variant[Galera::Address, Galera::Absolute_path]] $client_address = undef,
 ) {
   $program   = '/usr/local/sbin/galera-watch'
   $directory = '/var/lib/galera-watch'
@@ -74,6 +80,15 @@ class galera::watcher (
       group   => 'root',
       mode    => '0644',
       content => file('galera/quick_autoload.rb'),
+    }
+
+    # Agent runs probe, too, so this is no option of the service.
+    file { "${directory}/client-address":
+      ensure  => if $client_address { 'file' } else { 'absent' },
+      owner   => 'root',
+      group   => 'root',
+      mode    => '0644',
+      content => $client_address.then |$address| { "${address.regsubst(/\A\[(.*)\]\z/, '\1')}\n" },
     }
 
     file { $program:

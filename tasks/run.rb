@@ -101,7 +101,7 @@ class GaleraTask
     result = preview.merge('done' => true, 'waits_for' => [])
     return checked(result) if @parameters['timeout'].to_s.match?(/\A0+\D?\z/)
 
-    finished = %w[healthy maintenance].include?(last['health'])
+    finished = last['finished'] == true
     checked(result.merge('finished' => finished, 'status' => (last unless finished)))
   end
 

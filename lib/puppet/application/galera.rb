@@ -19,6 +19,7 @@ class Puppet::Application::Galera < Puppet::Application::FaceBase # rubocop:disa
 
   def render(result, arguments)
     @health = result['finished'] == false ? 'unfinished' : result['health'] if result.is_a?(Hash)
+    @health = result.health if result.respond_to?(:health)
     super
   end
 

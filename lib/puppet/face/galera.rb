@@ -13,7 +13,7 @@ Puppet::Face.define(:galera, '0.1.0') do
   license 'Apache License, Version 2.0'
   summary 'Show the status of Galera clusters, run planned work, and recover them manually.'
   description <<-TEXT
-    Shows the status of the orchestrator's clusters, or this node's stored state if it cannot query the orchestrator.
+    Shows the status of the orchestrator's clusters, or this node's own state if it cannot query the orchestrator.
     Takes members out for maintenance, restarts them one at a time, and stops or starts a whole cluster. Lets a cluster
     continue when members, or the newest data, are permanently lost.
 
@@ -27,11 +27,12 @@ Puppet::Face.define(:galera, '0.1.0') do
     description <<-TEXT
       Queries the orchestrator with this node's certificate, which must have operator access: the Puppet Server's own
       certificate has it, as does any with the extension pp_cli_auth. If the orchestrator refuses or does not answer,
-      this shows the state that this node stored in its last agent run.
+      this shows the present state of this node's database server, and the health that its watcher has just received.
 
       The watcher (galera-watch) on each member reports changes of its database server within seconds. A machine that
       stops answering is noticed after 11 seconds. For a member without a watcher, STATE is from its last agent run and
-      SEEN is the time of that run; such a report is valid for --max-age.
+      SEEN is the time of that run; such a report is valid for --max-age. A cluster is healthy only while each
+      member's watcher can log in as an ordinary client.
 
       Each problem comes with a next step. Notices, such as a setting that weakens durability, do not change the health.
       LAG, RECV-Q and SEND-Q show how far a member is behind; PAUSED is the share of the last 30 s spent in flow
@@ -54,7 +55,7 @@ Puppet::Face.define(:galera, '0.1.0') do
       summary 'URL of the orchestrator. Default: the Puppet Server, port 8146.'
     end
     option '--offline' do
-      summary "Show this node's stored state; do not contact the orchestrator."
+      summary "Show only this node's state; do not contact the orchestrator."
     end
     option '--max-age TIME' do
       summary "Maximum age of a report without a watcher, such as 90m. Default: this node's runinterval + 10m."

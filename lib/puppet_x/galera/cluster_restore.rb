@@ -73,7 +73,7 @@ module PuppetX
       def finished(restore, statuses)
         check(restore, statuses)
         swapped = statuses.select { |_, status| status['state'] == 'swapped' }
-        return unless swapped.any? && %w[healthy maintenance].include?(restore.overview['health'])
+        return unless swapped.any? && Health.settled?(restore.overview)
 
         swapped.map { |name, status| "#{name} keeps its old data in #{status['kept']}" }
       end

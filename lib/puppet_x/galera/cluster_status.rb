@@ -6,11 +6,12 @@ require_relative '../plan/table'
 require_relative '../plan/written_down'
 require_relative 'backup_status'
 require_relative 'health'
+require_relative 'local_status'
 require_relative 'told_cluster'
 
 module PuppetX
   module Galera
-    # How clusters are: as their orchestrator tells, or as the processes of this node last knew.
+    # How clusters are: as their orchestrator tells, or as this node finds its own members.
     #
     #   {'source' => 'orchestrator', 'health' => 'blocked', 'note' => nil, 'clusters' => [
     #     {'cluster' => 'c1', 'health' => 'blocked', 'state' => 'unborn', 'size' => 3, 'waits_for' => ['…'],
@@ -25,6 +26,8 @@ module PuppetX
     #                       'known' => {'db1' => 'at position 9 of …'}}]}]}
     module ClusterStatus
       ARBITRATOR = 'galera::arbitrator'
+      WITHOUT_ORCHESTRATOR = "on a member, 'puppet galera status' and 'puppet galera emergency_start' work without " \
+                             'the orchestrator'
 
       module_function
 
@@ -45,11 +48,18 @@ module PuppetX
         summary('orchestrator', overviews.map { |one| ToldCluster.new(one).to_h }, nil)
       end
 
-      # The members of one cluster, or of all, each with its cluster's name.
+      # The members of one cluster, or of all, each with its cluster's name. A list that is not the orchestrator's
+      # has a `health`, for the exit code.
       def members(title, api)
-        of(title, api)['clusters'].flat_map do |cluster|
+        status = of(title, api)
+        list = status['clusters'].flat_map do |cluster|
           cluster['members'].map { |member| { 'cluster' => cluster['cluster'], **member } }
         end
+        return list if status['source'] == 'orchestrator'
+        raise Puppet::Error, "cannot list the members: #{status['note']}; #{WITHOUT_ORCHESTRATOR}" if list.empty?
+
+        Puppet.warning("Only this node is listed: #{status['note']}")
+        list.tap { list.define_singleton_method(:health) { status['health'] } }
       end
 
       def summary(source, clusters, note)
@@ -64,21 +74,31 @@ module PuppetX
         found.map { |one| process(one, judge) }
       end
 
-      # `seen` among the variables is the last report that a member of a Galera cluster made of itself.
       def process(written, judge)
-        variables, waits_for = written.values_at('variables', 'waits_for')
-        doubt = judge.doubt(written['certname'], Time.iso8601(written['seen']), variables.fetch('seen', :none),
-                            arbitrator: written['plan'] == ARBITRATOR)
+        local = local_status(written)
+        problems = local&.problems || judge.problems_of_run(written['certname'], Time.iso8601(written['seen']))
+        # What the last agent run waited for is over if the cluster is healthy now.
+        waits_for = local && problems.empty? ? [] : written['waits_for']
         member = written.slice('certname', 'resource', 'plan', 'seen')
-                        .merge('role' => nil, 'state' => written['states'].join(', '))
-        { 'cluster' => variables['cluster'], 'health' => judge.of_process(written['ended'], waits_for, doubt),
-          'state' => nil, 'size' => nil, 'waits_for' => waits_for, 'doubts' => [doubt&.last].compact,
-          'problems' => own_problems(doubt), 'notices' => [], 'members' => [member], 'backups' => [],
-          'decisions' => [] }
+                        .merge('role' => nil, 'state' => local ? local.state : written['states'].join(', '))
+        { 'cluster' => written['variables']['cluster'], 'state' => nil, 'size' => nil, 'notices' => [],
+          'members' => [member], 'backups' => [], 'decisions' => [], **verdict(written, waits_for, problems) }
       end
 
-      def own_problems(doubt)
-        doubt ? [{ 'member' => nil, 'text' => doubt.last, 'detail' => nil, 'next' => "run 'puppet agent -t'" }] : []
+      # nil for a plan of another module: only Galera's have these variables.
+      def local_status(written)
+        variables = written['variables']
+        arbitrator = written['plan'] == ARBITRATOR || written['resource'].start_with?('Galera::Arbitrator[')
+        return unless arbitrator || (variables.key?('seen') && variables.key?('service_name'))
+
+        LocalStatus.new(variables['cluster'], variables['service_name'], arbitrator: arbitrator)
+      end
+
+      def verdict(written, waits_for, problems)
+        healths = [('failed' if written.dig('ended', 'failed')), ('blocked' if waits_for.any?), 'healthy']
+        { 'health' => Health.worst(healths + problems.map { |one| one['health'] }), 'waits_for' => waits_for,
+          'doubts' => problems.map { |one| one['text'] },
+          'problems' => problems.map { |one| { 'member' => nil, 'detail' => nil, **one.slice('text', 'next') } } }
       end
 
       # ---- for people

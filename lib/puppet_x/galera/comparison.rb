@@ -30,13 +30,15 @@ module PuppetX
         @barrier = Barrier.new(server, @exchange, LIMITS.gate)
       end
 
-      # {'tables' => how many were compared, 'differences' => texts, 'unchecked' => texts, 'seqno' => of round 1}
+      # {'tables' => how many were compared, 'differences' => texts, 'unchecked' => texts, 'seqno' => of round 1}.
+      # Yields the finished Tally.
       def call
         check_server
         @exchange.open(->(names) { report("waiting for #{names.join(', ')}") }) do
           tally = Tally.new
           seqnos = []
           seqnos << round(seqnos.size + 1, tally) until tally.finished?
+          yield tally if block_given?
           tally.to_h.merge('seqno' => seqnos.first)
         end
       end

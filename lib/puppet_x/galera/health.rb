@@ -2,20 +2,25 @@
 
 module PuppetX
   module Galera
-    # How clusters are. The orchestrator judges them; where it is not asked, this node can only say what its own
-    # processes wrote down at their last run.
+    # The healths of clusters, which the orchestrator judges, and how long the report of an agent run counts.
     class Health
       # The worst first.
       ALL = %w[failed down blocked degraded stopped unknown maintenance healthy].freeze
       # From the beginning of an agent run until the member speaks.
       RUN_SECONDS = 600
-      # A donor has all data, and serves.
-      SERVING = %w[Primary/Synced Primary/Donor/Desynced].freeze
       UNITS = { 'days' => 86_400, 'h' => 3600, 'min' => 60 }.freeze
 
       # Of several clusters; nothing is known of none.
       def self.worst(healths)
         ALL.find { |one| healths.include?(one) } || 'unknown'
+      end
+
+      # Whether a command that starts the members has nothing left to wait for.
+      def self.settled?(overview)
+        return true if %w[healthy maintenance].include?(overview['health'])
+
+        problems = overview.fetch('problems', []).reject { |one| one['health'] == 'maintenance' }
+        %w[degraded unknown].include?(overview['health']) && problems.any? && problems.all? { |one| one['persistent'] }
       end
 
       # A number of seconds for people.
@@ -34,35 +39,12 @@ module PuppetX
         @now = now
       end
 
-      # Of a cluster, as a process of this node knew it, and +doubt+ has it.
-      def of_process(ended, waits_for, doubt)
-        return 'failed' if ended && ended['failed']
+      # Of a process that has no database server to check, by the time of its last run
+      def problems_of_run(name, time)
+        return [] if @now - time <= @max_age
 
-        waits_for.empty? ? (doubt || ['healthy']).first : 'blocked'
-      end
-
-      # What keeps this node's member from being called healthy, as [health, reason], or nil. +seen+: when it ran.
-      # +report+: its last one; :none where its plan makes no reports. An arbitrator runs, or does not.
-      def doubt(name, seen, report, arbitrator: false)
-        ago = "#{self.class.span(@now - seen)} ago"
-        return ['unknown', "#{name} last ran its agent #{ago}"] if @now - seen > @max_age
-        return nil if report == :none
-        return ['unknown', "#{name} has not reported the state of its database server"] unless report
-
-        state = state(report)
-        return nil if SERVING.include?(state) || (arbitrator && state == 'running')
-
-        ['degraded', "#{name} reported #{ago} that it is #{state}"]
-      end
-
-      private
-
-      # What a report (Galera::Report) says, in a word.
-      def state(report)
-        return 'stopped' unless report['running']
-
-        said = report.values_at('cluster_status', 'local_state').compact
-        said.empty? ? 'running' : said.join('/')
+        [{ 'health' => 'unknown', 'text' => "#{name} last ran its agent #{self.class.span(@now - time)} ago",
+           'next' => "run 'puppet agent -t'" }]
       end
     end
   end

@@ -14,7 +14,8 @@ module PuppetX
       # Any account of the cluster, since other members may still use the last one or already the next. MariaDB 11.8
       # creates an account of its own for each transfer.
       SST_ACCOUNT = %r{\A(galera_sst_\d+_\d+|wsrep\.sst\.[^@]+)@localhost(/\*\.\*)?\z}.freeze
-      RESOURCES = { mysql_user: [SST_ACCOUNT], mysql_grant: [SST_ACCOUNT], user: ['mysql'], group: ['mysql'] }.freeze
+      ACCOUNTS = [SST_ACCOUNT, /\Agalera_probe@/].freeze
+      RESOURCES = { mysql_user: ACCOUNTS, mysql_grant: ACCOUNTS, user: ['mysql'], group: ['mysql'] }.freeze
       # The class `galera` adds a line to it.
       APPARMOR_RULES = '/etc/apparmor.d/local/mariadbd'
       WATCHER_RUNS = '/run/galera-watch'

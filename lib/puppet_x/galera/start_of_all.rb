@@ -23,7 +23,8 @@ module PuppetX
       def call
         with_puppet_errors do
           @progress.say(@api.order(@cluster, 'starts', true)['answers'].join('; '))
-          ClusterStatus.of_overviews([until_all_serve])
+          last = until_all_serve
+          ClusterStatus.of_overviews([last]).merge(Health.settled?(last) ? { 'finished' => true } : {})
         end
       end
 
@@ -31,7 +32,7 @@ module PuppetX
 
       def until_all_serve
         @progress.follow(@patience) do |now|
-          %w[healthy maintenance].include?(now['health']) || only_lacks_members?(now)
+          Health.settled?(now) || only_lacks_members?(now)
         end
       end
 

@@ -42,7 +42,7 @@ module Lab
     # The database has this account alone, with no more than it needs.
     def expect_least_privileges(account)
       cluster.members.each do |machine|
-        names = Status.query(machine, "SELECT User, Host FROM mysql.global_priv WHERE User LIKE 'galera%'").to_s.split
+        names = Status.query(machine, "SELECT User, Host FROM mysql.global_priv WHERE User RLIKE '_sst_'").to_s.split
         expect names == [account, 'localhost'], "#{machine.name} has the accounts #{names.join(' ')}"
         grants = Status.query(machine, "SHOW GRANTS FOR '#{account}'@'localhost'").to_s.lines
         expect grants.length == 1 && grants.first.include?("GRANT #{PRIVILEGES} TO"), "its privileges: #{grants.join}"

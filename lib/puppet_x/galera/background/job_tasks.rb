@@ -6,6 +6,7 @@ require_relative '../backup/repository'
 require_relative '../backup/requested_run'
 require_relative '../backup/target'
 require_relative '../comparison'
+require_relative '../comparison/findings'
 require_relative '../restore/staging'
 require_relative '../server'
 
@@ -31,7 +32,9 @@ module PuppetX
 
         def compare
           member, members = @request.values_at('member', 'members')
-          found = Comparison.new(server, @progress, id: @id, member: member, members: members).call
+          found = Comparison.new(server, @progress, id: @id, member: member, members: members).call do |tally|
+            Comparison::Findings.new.record(tally.findings_of(member), tally.pending)
+          end
           lists = found.slice('differences', 'unchecked')
           lists.values.flatten.each { |text| Puppet.notice(text) }
           short = lists.transform_values { |texts| shortened(texts) }

@@ -45,7 +45,33 @@ module PuppetX
               pending.map { |key| "#{Table.name_of(key)} kept changing during the comparison" } }
         end
 
+        # The tables that +member+ cannot read, or in which it is not with a majority. 'rivals': without a majority,
+        # the members that differ from it.
+        def findings_of(member)
+          @decided.sort.filter_map do |key, found|
+            next if missing_with_schema?(key, found)
+
+            finding = kind(found) == :unreadable ? damage(key, found, member) : deviation(key, found, member)
+            finding && { 'key' => key, 'replicated' => true, 'rivals' => [] }.merge(finding)
+          end
+        end
+
         private
+
+        def damage(key, found, member)
+          return unless found[member]['error']
+
+          { 'text' => read_errors(key, found), 'everywhere' => found.values.all? { |result| result['error'] } }
+        end
+
+        def deviation(key, found, member)
+          values = kind(found) == :rows ? found : definitions(found)
+          majority = values.values.tally.find { |_, count| count * 2 > values.size }
+          return if majority && majority.first == values[member]
+
+          { 'text' => difference(key, found), 'replicated' => kind(found) != :rows || engine(found) == 'InnoDB',
+            'rivals' => majority ? [] : values.keys.reject { |name| values[name] == values[member] } }
+        end
 
         # +found+: {member => result, or nil if it lacks the table}. True if the table needs no further round.
         def decide(key, found)

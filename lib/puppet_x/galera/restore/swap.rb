@@ -3,6 +3,7 @@
 require 'fileutils'
 require_relative '../background/job_record'
 require_relative '../command'
+require_relative '../comparison/findings'
 require_relative '../datadir'
 require_relative '../durable'
 require_relative '../snapshot/beginning'
@@ -102,6 +103,7 @@ module PuppetX
           datadir.leave_witness(sha256, File.stat(datadir.path))
           beginning = Snapshot::Beginning.new(datadir: datadir, state: @state).remembered(sha256, 'restored')
           @state.snapshot = { 'title' => 'restore', 'sha256' => sha256, 'beginning' => beginning }
+          Comparison::Findings.new(directory: File.join(@state.path, 'status')).clear
           @record.update('state' => 'swapped', 'kept' => journal['kept'])
           @state.swapping = nil
         end
