@@ -531,6 +531,12 @@ components:
             rejects_queries: {type: boolean}
             connections_full: {type: boolean}
             full_disk: {type: string, description: a directory of the server that has no space left}
+            client: {type: string, description: 'what the client probe found: served, refused or unknown'}
+            client_cause: {type: string, description: 'address, init_connect, privileges, account, login or slow'}
+            client_reason: {type: string, description: the same for people}
+            health_port: {type: string, description: 'available; or fault, disabled, donor, read_only, draining, closed'}
+            writes_stalled: {type: boolean, description: 'writes wait, and nothing has committed for 8 seconds'}
+            weight: {type: integer, description: pc.weight}
         details:
           type: object
           description: at most 64 KiB of JSON, 8 levels deep; the plan finds its entries in `seen`
@@ -554,7 +560,8 @@ components:
       required: [protocol, known, run]
       properties:
         protocol: {type: integer, enum: [1]}
-        known: {type: string, description: changes whenever the response changes}
+        known: {type: string, description: changes whenever `run` changes}
+        health: {type: string, description: 'of the cluster, as in its overview'}
         run:
           type: object
           nullable: true
@@ -604,6 +611,7 @@ components:
               detail: {type: string, nullable: true, description: 'figures, such as how far the member is behind'}
               next: {type: string, nullable: true, description: what to do; commands are in single quotes}
               since_ms: {type: integer, nullable: true}
+              persistent: {type: boolean, description: 'the member runs, and waiting does not end the problem'}
         waits:
           type: array
           description: what the cluster waits for

@@ -7,7 +7,7 @@ require_relative 'scripted_member'
 class FakeMember < ScriptedMember
   SEQNO = 42
   RUNNING = { server: 'running', cluster_status: 'Primary', local_state: 'Synced', cluster_size: 3, seqno: SEQNO,
-              state_uuid: STATE_UUID, read_only: false, sql: 'ok' }.freeze
+              state_uuid: STATE_UUID, read_only: false, sql: 'ok', client: 'served' }.freeze
 
   # +agent+: 'disabled' keeps it from running. +server+: 'running', 'held' or 'failed'. +breaks+: its server fails when
   # it is restarted. +sighting+: more fields of its watcher's reports, which keep its agent from running.

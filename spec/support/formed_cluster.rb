@@ -11,7 +11,8 @@ class FormedCluster
   ROOT = File.expand_path('../..', __dir__)
   TITLE = 'cluster_1'
   SERVES = { server: 'running', cluster_status: 'Primary', local_state: 'Synced', cluster_size: 3, seqno: 42,
-             state_uuid: '6b5ee0d5-0d1c-11ef-8a3e-7a3a6c1b0c1d', read_only: false, sql: 'ok', agent: 'idle' }.freeze
+             state_uuid: '6b5ee0d5-0d1c-11ef-8a3e-7a3a6c1b0c1d', read_only: false, sql: 'ok', agent: 'idle',
+             client: 'served' }.freeze
 
   attr_reader :daemon, :members
 
