@@ -12,7 +12,6 @@
 # `orders`: planned work, by certname. `restore` and, by task, the other `jobs`: what operators have asked for.
 # `rebuilds`: members, by certname, that are to replace their data. `disputed`: those that wait for an operator after a vote.
 # `releases`: the release of MariaDB that each member last reported.
-# `pause`: an operator has paused the cluster; its `text` says who, until when and why.
 type Galera::Outlook = Struct[{
   primaries              => Array[String[1]],
   Optional[welcome]      => Hash[String[1], String],
@@ -29,7 +28,7 @@ type Galera::Outlook = Struct[{
   Optional[rebuilds]     => Hash[String[1], Galera::Rebuild],
   Optional[disputed]     => Array[String[1]],
   Optional[releases]     => Hash[String[1], String],
-  Optional[pause]        => Struct[{ id => String[1], text => String[1] }],
+  Optional[pause]        => Galera::Pause,
   obstacle               => Optional[Struct[{
     for  => String[1],
     risk => String[1],

@@ -111,6 +111,14 @@ groups:
             'puppet galera status {{ $labels.cluster }}' shows which member it waits for.
             'puppet galera restart {{ $labels.cluster }} --cancel --yes' ends it.
 
+      - alert: GaleraClusterPaused
+        expr: max by (cluster) (plan_orchestrator_cluster_paused) == 1
+        for: 12h
+        labels: {severity: warning}
+        annotations:
+          summary: The cluster {{ $labels.cluster }} is paused, and would not recover by itself
+          description: Run 'puppet galera resume {{ $labels.cluster }} --yes' when the work on it is done.
+
       # Either since a while, or never since the orchestrator started, an hour ago or longer. A member that has to stay
       # stopped may be switched off, and has ten minutes to boot afterwards.
       - alert: GaleraMemberSilent

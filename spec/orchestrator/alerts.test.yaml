@@ -343,3 +343,13 @@ tests:
         exp_samples:
           - {value: 1, labels: '{alertname="PlanOrchestratorNoneActive"}'}
           - {value: 1, labels: '{alertname="PlanOrchestratorStoreUnavailable", instance="q"}'}
+
+  - name: a forgotten pause
+    interval: 4m
+    input_series:
+      - {series: 'plan_orchestrator_cluster_paused{cluster="forgotten"}', values: '1x190'}
+      - {series: 'plan_orchestrator_cluster_paused{cluster="recent"}', values: '0x160 1x30'}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="GaleraClusterPaused", alertstate="firing"})
+        eval_time: 725m
+        exp_samples: [{labels: '{cluster="forgotten"}', value: 1}]

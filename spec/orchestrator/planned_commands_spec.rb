@@ -65,6 +65,7 @@ RSpec.describe 'puppet galera' do
     members.await_health('degraded')
     expect(members.overview['members']).to all(include('run' => nil))
     expect(galera('status')).to match([2, /notice: the cluster is paused by localhost until .* UTC: repairs/, ''])
+    expect(@daemon.call('GET', '/metrics', @daemon.own).body).to include('cluster_paused{cluster="cluster_1"} 1')
     expect(galera('resume', '--yes')).to match([0, /^finished/, String])
     members.await_health('healthy')
   end
