@@ -20,8 +20,7 @@ module Lab
     # Prints the table. The exit code says whether all was done without a loss, not whether the goal is met.
     def run
       complaint = nil
-      cluster.choose_platforms(self.class.platforms)
-      cluster.up(count: MEMBERS, release: Release.find)
+      ScenarioRunner.prepare(cluster)
       ScenarioRunner.remember_spoilt_cluster(cluster.spoilt_file) { complaint = call }
       puts('', table) if @results.any?
       warn complaint if complaint

@@ -82,11 +82,21 @@ module Lab
     # Yields the line about each.
     def in_this_lab(names)
       cluster = Cluster.new
-      cluster.choose_platforms(Scenario.platforms)
-      cluster.up(count: Scenario::MEMBERS, release: Release.find)
+      prepare(cluster)
       remember_spoilt_cluster(cluster.spoilt_file) do
         names.each { |name| yield judge(Scenario::REGISTRY.fetch(name)) }
       end
+    end
+
+    # A cluster that scenarios may continue with gets a new release by one agent run.
+    def prepare(cluster)
+      before = cluster.server.installed_release
+      cluster.choose_platforms(Scenario.platforms)
+      cluster.up(count: Scenario::MEMBERS, release: Release.find)
+      return if cluster.server.installed_release == before || File.exist?(cluster.spoilt_file)
+
+      updated = Status.whole?(cluster.members) && cluster.run(cluster.members, *AgentRun::BESIDE_WATCHER).all?(&:ok?)
+      FileUtils.touch(cluster.spoilt_file) unless updated
     end
 
     # The next command must not go on with a cluster that this one has changed, or was interrupted on.

@@ -175,7 +175,11 @@ module Lab
     end
 
     def what_is_declared
-      "#{environment.digest} #{machine.try('cat', INSTALLED).out}"
+      "#{environment.digest} #{installed_release}"
+    end
+
+    def installed_release
+      machine.try('cat', INSTALLED).out if machine.running?
     end
 
     private
