@@ -187,6 +187,15 @@ tests:
         - 'stop_warnings("db3")[0] =~ /run nowhere while db3 is stopped: shop.bill;/'
         - stop_warnings('db1').empty
 
+  an agent runs when its watcher sees something else than the member has announced:
+    - *formed
+    - expect: >-
+        [{}, { read_only => true }, { weight => 0 }, { events => { '`a`.`b`' => 'runs' } },
+          { events => { '`a`.`b`' => 'replica' } }].map |$news| {
+          $sighting = { server => 'running', cluster_status => 'Primary', local_state => 'Synced', client => 'served' }
+          "${overview({ $nodes['db1'].host => { recent => true, seen => $sighting + $news } })}" =~ /offers has changed/
+        } == [false, true, true, true, false]
+
   a pending reboot is in the status, and can be called off:
     - *formed
     - *maintenance

@@ -95,7 +95,7 @@ Lab::Scenario.define 'maintenance-new-disks',
 
     out.run('find', '/var/lib/mysql', '-mindepth', '1', '-delete')
     expect_ok run_agent(out)
-    others.each { |machine| stop_database(machine) }
+    Lab::Shell.in_parallel(others) { |machine| stop_database(machine) }
     others.each { |machine| machine.run('systemctl', 'start', '--no-block', Lab::Settings::MARIADB_UNIT) }
     ledger.wait_for_rows(5)
     await_status(/: maintenance/)
