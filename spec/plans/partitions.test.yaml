@@ -86,3 +86,16 @@ tests:
     - resources: { db1: { Galera_observe: { data: { <<: *one, unreachable: [] } } } }
     - { at: 40s, expect: { "galera::host[db1]": $here.apart == 0 } }
     - { at: 55s, expect: { "galera::host[db1]": $here.apart >= 10 } }
+
+  a start that the network has prevented is repeated in the same run when that is back:
+    - *formed
+    - *split
+    - *waits
+    - resources:
+        db1:
+          Galera_observe: { data: &stopped { <<: *one, running: false, cluster_status: ~, sql: none } }
+          Galera_bootstrap: { data: { started: false, grant: $resource.grant, reason: no route to host } }
+        db2: { Galera_observe: { data: { <<: *two, running: false, cluster_status: ~, sql: none } } }
+    - { at: 50s, expect: $grants == 2 and !is_armed() }
+    - resources: { db1: { Galera_observe: { data: { <<: *stopped, unreachable: [] } } } }
+    - { at: 53s, expect: is_armed() }

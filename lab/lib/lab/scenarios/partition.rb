@@ -33,21 +33,17 @@ module Lab
     # No member has a route to another while the block runs, and the status has named the network.
     def without_routes
       Network.isolate(cluster.members.map(&:name), routes: true) do
-        status = Shell.wait_until('the status to name the network', seconds: REPAIR_SECONDS, every: 3) do
-          server.machine.try(*server.machine.puppet, 'galera', 'status').out[/.*the network between.*/m]
+        Shell.wait_until('the status to name the network', seconds: REPAIR_SECONDS, every: 3) do
+          server.machine.try(*server.machine.puppet, 'galera', 'status').out.include?('the network between')
         end
-        note status
         yield
       end
     end
 
-    # Until a watcher has begun its pause after the second run that could not start the cluster: at least 45 seconds.
-    def wait_for_back_off
-      since = "--since=@#{Time.now.to_i}"
-      Shell.wait_until('a watcher to back off', seconds: REPAIR_SECONDS, every: 2) do
-        cluster.members.any? do |machine|
-          machine.run('journalctl', '-u', 'galera-watch', since).match?(/(delayed[^\n]*it may start the cluster.*){2}/m)
-        end
+    def wait_for_refused_start
+      journal = ['journalctl', '-u', AGENT_RUN, "--since=@#{Time.now.to_i}"]
+      Shell.wait_until('a bootstrap to be refused', seconds: REPAIR_SECONDS, every: 2) do
+        cluster.members.any? { |machine| machine.run(*journal).include?('could not start cluster') }
       end
     end
 
@@ -115,17 +111,17 @@ Lab::Scenario.define 'routes-gone', 'no routes between members: Galera merges th
       without_routes { sleep Lab::Scenario::QUIET_SECONDS }
       wait_until_whole
     end
-    expect_back(ledger, restarts: 0..0)
+    expect_back_by_itself(ledger, restarts: 0..0)
 
     without_routes do
       stop_database(member(2))
-      wait_for_back_off
+      wait_for_refused_start
     end
     repaired = Lab::Shell.now
     ledger.wait_for_rows(1)
     seconds = (Lab::Shell.now - repaired).round
     note "the first write came #{seconds} s after the repair"
-    expect seconds < 40, 'the watcher waited for the end of its back-off'
+    expect seconds < 40, 'the start was not repeated when the network was back'
     expect_back_by_itself(ledger, restarts: 1..1)
   end
 end
