@@ -64,8 +64,8 @@
 - mistake: what an excluded member has beyond the others is taken for theirs
   world: members=2 outages=1 exclusions=1 rows=1 formed=1 runs=1 surprises=0
   file: plans/cluster/operator.plan
-  text: "excluded   => $last_start.run,"
-  instead: "excluded   => undef,"
+  text: "excluded    => $last_start.run,"
+  instead: "excluded    => undef,"
 
 - mistake: the cluster is started while an excluded member may run
   world: members=2 outages=0 cuts=1 exclusions=1 rows=0 runs=3 surprises=0
@@ -269,3 +269,33 @@
   file: plans/emergency/start.plan
   text: "} elsif starter().member != $host {"
   instead: "} elsif starter().seqno > $here.seqno {"
+
+- mistake: the loser of a tied vote joins by itself
+  world: members=2 outages=0 votes=1 rows=0 formed=1 runs=1 surprises=0
+  file: plans/cluster/votes.plan
+  text: "$verdict == 'tied' or ("
+  instead: "false or ("
+
+- mistake: a member without room for a copy joins without one
+  world: members=2 outages=0 votes=1 rows=0 formed=1 runs=1 surprises=0
+  file: plans/host/replacement.plan
+  text: "elsif $replace_without_copy {"
+  instead: "else {"
+
+- mistake: every rebuild discards the old data
+  world: members=2 outages=0 votes=1 rows=0 formed=1 runs=1 surprises=0
+  file: plans/host/replacement.plan
+  text: "if $rebuild.dig('discard') {"
+  instead: "if $rebuild {"
+
+- mistake: a member without room waits although an operator has given its data up
+  world: members=2 outages=0 votes=1 rows=0 formed=1 runs=1 surprises=0
+  file: plans/cluster/rebuilds.plan
+  text: "discard => $request.discard"
+  instead: "discard => false"
+
+- mistake: a member that was in maintenance during a tied vote joins without a copy
+  world: members=3 outages=0 votes=1 maintenances=1 rows=0 formed=1 runs=1 surprises=0
+  file: plans/cluster/votes.plan
+  text: "if $tied.empty { return({}) }"
+  instead: "if $tied.size < 9 { return({}) }"

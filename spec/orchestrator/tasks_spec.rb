@@ -14,8 +14,8 @@ RSpec.describe 'the Bolt tasks' do
     (face.actions - [:help]).each do |action|
       parameters = JSON.parse(File.read(File.join(folder, "#{action}.json"))).fetch('parameters').keys
       options = face.get_action(action).options.map(&:to_s) - %w[offline accept_data_loss]
-      title = %i[backups statements restore_copy].include?(action) ? ['title'] : []
-      expect(parameters - %w[cluster member action release line lines] - title)
+      argument = { backups: 'title', statements: 'title', restore_copy: 'title', open_copy: 'directory' }[action]
+      expect(parameters - %w[cluster member action release line lines] - [argument])
         .to match_array(options.map { |name| %w[yes dry_run].include?(name) ? 'confirm' : name })
     end
   end
