@@ -28,7 +28,7 @@ RSpec.describe 'Plans that inherit from those of a released version' do
   it 'shows the members of a cluster whose plan for 0.1.0 has an overview() of its own' do
     Heirs.play('0.1.0', 'site::inventory', @daemon, galera: galera)
     overview = @daemon.get("#{ReusableDaemon::CLUSTER}/overview")
-    expect(overview).to include('health' => 'healthy', 'size' => 3)
+    expect(overview).to include('health' => 'unknown', 'size' => 3)
     expect(overview['members'].map { |member| member['state'] }).to eq(['Primary/Synced'] * 3)
   end
 end

@@ -114,9 +114,10 @@ RSpec.describe 'The API for the clients of released versions' do
         .to include('revision' => Integer, 'now_ms' => Integer, 'clusters' => [include('cluster' => 'cluster_1')])
     end
 
-    it 'has the overview of a healthy cluster' do
+    it 'has the overview of a cluster without watchers' do
       expect(overview).to include('cluster' => 'cluster_1', 'plan' => 'galera::cluster', 'revision' => Integer,
-                                  'health' => 'healthy', 'state' => 'born', 'size' => 3, 'problems' => [],
+                                  'health' => 'unknown', 'state' => 'born', 'size' => 3,
+                                  'problems' => [include('text' => /no watcher reports/)] * 3,
                                   'waits' => [], 'decisions' => [])
       expect(overview['members'])
         .to include(include('certname' => 'db1', 'resource' => ScriptedMember::RESOURCE, 'role' => 1,

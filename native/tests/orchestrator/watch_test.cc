@@ -86,6 +86,13 @@ class WatchTest : public ::testing::Test {
   Service::Reviewed reviewed_;
 };
 
+TEST_F(WatchTest, SendsTheWatcherTheHealthOfTheOverview) {
+  for (const char* seen : {R"({"server": "well"})", R"({"server": "ill"})"}) {
+    sees(seen, 1);
+    EXPECT_EQ(service_->call(last_, true)->at("health"), overview(1).at("health"));
+  }
+}
+
 TEST_F(WatchTest, TellsTheWatcherWhatThePlanSays) {
   EXPECT_EQ(sees(R"({"server": "well"})", 1), "");
   const auto first = service_->call(last_, false);

@@ -14,7 +14,7 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
 
-constexpr const char* kSynced = R"({"server": "running", "sql": "ok", "cluster_status": "Primary", "local_state": "Synced", "cluster_size": 3})";
+constexpr const char* kSynced = R"({"server": "running", "sql": "ok", "client": "served", "cluster_status": "Primary", "local_state": "Synced", "cluster_size": 3})";
 constexpr const char* kFailed = R"({"server": "failed", "sql": "none"})";
 constexpr const char* kByHand = R"({"server": "stopped", "sql": "none"})";
 constexpr const char* kHeld = R"({"server": "held", "sql": "none"})";
@@ -83,7 +83,7 @@ class Watched : public Room {
     return texts;
   }
   void serves_with(const std::string& name, const std::string& fields, const std::string& state = "Synced") {
-    sees(name, R"({"server": "running", "sql": "ok", "cluster_status": "Primary", "cluster_size": 3, "local_state": ")" + state + "\", " + fields + "}");
+    sees(name, R"({"server": "running", "sql": "ok", "client": "served", "cluster_status": "Primary", "cluster_size": 3, "local_state": ")" + state + "\", " + fields + "}");
   }
 
   std::map<std::string, std::string> heard;
@@ -105,7 +105,7 @@ TEST_F(Overview, AHealthyClusterNeedsNobody) {
   EXPECT_THAT(called(), IsEmpty());
   EXPECT_EQ(of("db1", "state"), "Primary/Synced");
   EXPECT_EQ(of("db1", "position"), std::string(kOne) + ":100");
-  sees("db2", R"({"server": "running", "sql": "ok", "cluster_status": "Primary", "local_state": "Donor/Desynced", "cluster_size": 3})");
+  sees("db2", R"({"server": "running", "sql": "ok", "client": "served", "cluster_status": "Primary", "local_state": "Donor/Desynced", "cluster_size": 3})");
   EXPECT_EQ(health(), "healthy");
 }
 
@@ -287,7 +287,7 @@ TEST_F(Overview, EveryHealthButHealthyHasANextStep) {
 
 TEST_F(Overview, WithoutAWatcherTheLastReportCounts) {
   only_its_agent_spoke("db1");
-  EXPECT_EQ(health(), "healthy");
+  EXPECT_EQ(health(), "unknown");
   databases["db1"] = {false, false, data(kOne, 100)};
   run("db1");
   only_its_agent_spoke("db1");
@@ -306,7 +306,7 @@ TEST_F(Overview, AServerThatFailedIsCalledBackWhileOthersServe) {
 TEST_F(Overview, WhatMayServeByItselfIsLeftAlone) {
   sees("db2", R"({"server": "starting", "sql": "none"})");
   EXPECT_THAT(called(), IsEmpty());
-  sees("db2", R"({"server": "running", "sql": "ok", "cluster_status": "Primary", "local_state": "Joined"})");
+  sees("db2", R"({"server": "running", "sql": "ok", "client": "served", "cluster_status": "Primary", "local_state": "Joined"})");
   EXPECT_THAT(called(), IsEmpty());
   sees("db2", kAlone, false);
   EXPECT_THAT(called(), IsEmpty());
@@ -393,7 +393,7 @@ TEST_F(Overview, WhateverAWatcherSaysItHoldsNothingUp) {
 }
 
 TEST_F(Overview, MembersThatServeApartAreTold) {
-  sees("db3", R"({"server": "running", "sql": "ok", "cluster_status": "Primary", "local_state": "Synced", "cluster_size": 1})");
+  sees("db3", R"({"server": "running", "sql": "ok", "client": "served", "cluster_status": "Primary", "local_state": "Synced", "cluster_size": 1})");
   EXPECT_EQ(health(), "degraded");
   EXPECT_THAT(problems(), ElementsAre("only 1 of 3 serving members are in the same component"));
 }
@@ -419,7 +419,7 @@ TEST_F(OverviewWithArbitrator, OneThatRunsOutsideTheComponentIsReportedAndRunsIt
   EXPECT_EQ(health(), "healthy");
   EXPECT_THAT(called(), IsEmpty());
   for (const char* name : {"db1", "db2"}) {
-    sees(name, R"({"server": "running", "sql": "ok", "cluster_status": "Primary", "local_state": "Synced", "cluster_size": 2})");
+    sees(name, R"({"server": "running", "sql": "ok", "client": "served", "cluster_status": "Primary", "local_state": "Synced", "cluster_size": 2})");
   }
   EXPECT_EQ(health(), "degraded");
   EXPECT_THAT(advice("problems"), ElementsAre(AllOf(HasSubstr("garb runs, but is not in the members' component"), HasSubstr("'puppet agent -t'"))));

@@ -49,7 +49,7 @@ TEST_F(TellerTest, TellsWhatIsSeen) {
   EXPECT_EQ(call.body.at("known").as_string(), "");
   EXPECT_EQ(call.body.at("seen"), boost::json::parse(R"({
     "server": "running", "cluster_status": "Primary", "local_state": "Synced", "cluster_size": null, "state_uuid": null,
-    "seqno": 7, "read_only": null, "sql": "ok", "agent": "idle", "boot_id": "b", "invocation": null})"));
+    "seqno": 7, "read_only": null, "sql": "ok", "agent": "idle", "boot_id": "b", "invocation": null, "client": "unknown"})"));
 }
 
 TEST_F(TellerTest, TellsAChangeAtOnceAndItsPositionWithTheNextCall) {

@@ -69,7 +69,7 @@ module Lab
     with_server_stopped(member(3)) { member(3).write(options, "[mysqld]\nbind-address = 127.0.0.1\n") }
     expect_noticed 'bind-address', 'does not serve clients: it listens only on bind-address 127.0.0.1'
     await_health_check(member(3), 503)
-    change('galera::watcher::client_address' => '127.0.0.1')
+    change(Scenario::WITH_HEALTH_PORT.merge('galera::watcher::client_address' => '127.0.0.1'))
     expect_ok run_together
     await_healthy
     expect_second_run_changes_nothing

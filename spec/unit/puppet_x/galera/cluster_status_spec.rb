@@ -149,6 +149,55 @@ RSpec.describe PuppetX::Galera::ClusterStatus do
       expect(described_class.of('c2', nil)).to include('health' => 'unknown')
     end
 
+    it 'fails to list members on a node that is none' do
+      expect { described_class.members(nil, nil) }.to raise_error(Puppet::Error, /emergency_start/)
+    end
+
+    context 'with a member that was Synced in its last run' do
+      galera = PuppetX::Galera
+      let(:look) { galera::Unit::Look.new(main_pid: Process.pid) }
+      let(:status) { described_class.of('c1', nil) }
+
+      before do
+        synced = { cluster_status: 'Primary', local_state: 'Synced' }
+        root['variables'].merge!('service_name' => { value: 'mariadb' }, 'seen' => { value: { running: true, **synced } })
+        write('one', root.merge('actions' => {}))
+        stub_const('PuppetX::Galera::LocalStatus::DIRECTORY', Puppet[:statedir])
+        allow(galera::Unit).to receive(:new).and_return(instance_double(galera::Unit, look: look))
+        fake_server = instance_double(galera::Server, status: galera::Server::Status.new(**synced))
+        allow(galera::Server).to receive(:new).and_return(fake_server)
+      end
+
+      def watcher_reports(health, age: 0, **seen)
+        path = File.join(Puppet[:statedir], 'one.status')
+        File.write(path, JSON.generate(cluster: 'c1', health: health, seen: seen))
+        FileUtils.touch(path, mtime: Time.now - age)
+      end
+
+      it 'shows that its server is stopped now, and the way out' do
+        look.main_pid = 0
+        expect(described_class.table(status)).to include('c1: degraded', 'is stopped', 'emergency_start')
+        expect(described_class.members('c1', nil)).to have_attributes(health: 'degraded', size: 1)
+      end
+
+      { 'healthy' => 'healthy', 'degraded' => 'degraded', '' => 'unknown' }.each do |received, shown|
+        it "is #{shown} if the watcher has received '#{received}'" do
+          watcher_reports(received)
+          expect(status).to include('health' => shown)
+        end
+      end
+
+      it 'does not trust an old report' do
+        watcher_reports('healthy', age: 20)
+        expect(status).to include('health' => 'unknown')
+      end
+
+      it 'needs no orchestrator to know that clients are refused' do
+        watcher_reports('', client: 'refused', client_reason: 'init_connect fails')
+        expect(described_class.table(status)).to include('c1: degraded', 'init_connect fails')
+      end
+    end
+
     it 'leaves out what is no state, and what is in no cluster' do
       allow(Puppet).to receive(:warning)
       File.write(File.join(Puppet[:statedir], 'galera', 'broken.json'), '{')
