@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 # The status is healthy only with evidence, and keeps what is known to be wrong.
-
 module Lab
   # Helpers of these scenarios.
   class Scenario
@@ -112,7 +111,7 @@ module Lab
     expect_noticed 'the advised fix', '"notices":[]'
 
     damaged = member(3)
-    damage = ->(file, *place) { damaged.run('dd', 'if=/dev/urandom', "of=/var/lib/mysql/#{file}", 'conv=notrunc', *place) }
+    damage = ->(file, *at) { damaged.run('dd', 'if=/dev/urandom', "of=/var/lib/mysql/#{file}", 'conv=notrunc', *at) }
     advice = /puppet galera rebuild #{Settings::CLUSTER} #{damaged.certname}/
     with_server_stopped(damaged) { damage.call('billing/fees.ibd', 'bs=16k', 'seek=10', 'count=2') }
     await_healthy(seconds: Scenario::REPAIR_SECONDS)

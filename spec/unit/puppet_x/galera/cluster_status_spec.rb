@@ -160,7 +160,8 @@ RSpec.describe PuppetX::Galera::ClusterStatus do
 
       before do
         synced = { cluster_status: 'Primary', local_state: 'Synced' }
-        root['variables'].merge!('service_name' => { value: 'mariadb' }, 'seen' => { value: { running: true, **synced } })
+        root['variables'].merge!('service_name' => { value: 'mariadb' },
+                                 'seen' => { value: { running: true, **synced } })
         write('one', root.merge('actions' => {}))
         stub_const('PuppetX::Galera::LocalStatus::DIRECTORY', Puppet[:statedir])
         allow(galera::Unit).to receive(:new).and_return(instance_double(galera::Unit, look: look))
