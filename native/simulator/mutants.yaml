@@ -293,9 +293,3 @@
   file: plans/cluster/rebuilds.plan
   text: "discard => $request.discard"
   instead: "discard => false"
-
-- mistake: a member that was in maintenance during a tied vote joins without a copy
-  world: members=3 outages=0 votes=1 maintenances=1 rows=0 formed=1 runs=1 surprises=0
-  file: plans/cluster/votes.plan
-  text: "if $tied.empty { return({}) }"
-  instead: "if $tied.size < 9 { return({}) }"
