@@ -20,7 +20,7 @@ module PuppetX
       CREATED = /^\s*CREATE (?:OR REPLACE )?TABLE (?:IF NOT EXISTS )?`?(?:mysql\.)?(\w+)/i.freeze
       # Views, and one table with settings of their own.
       SYS_TABLES = /\Asys_config\z/.freeze
-      NO_TABLE = /\A(?:db\.opt|\.empty|#.*)\z|\.(?:frm|TRN|TRG)\z/.freeze
+      NO_TABLE = /\A(?:db\.opt|\.empty|galera-events-[^.]*|#.*)\z|\.(?:frm|TRN|TRG)\z/.freeze
 
       # Files that a server writes and that have no rows of a table in them: it may be told to put them into a folder of
       # the data directory.

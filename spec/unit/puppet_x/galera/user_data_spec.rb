@@ -33,6 +33,7 @@ RSpec.describe PuppetX::Galera::UserData do
     'a table of MySQL 8, which has no .frm' => [['shop/a.ibd'], ['shop']],
     'a table whose rows are elsewhere' => [['shop/a.frm', 'shop/a.isl'], ['shop']],
     'a table in the schema `mysql`' => [['mysql/customers.frm', 'mysql/customers.MAD'], ['mysql/customers']],
+    'a table beside the mark of guard-events' => [['mysql/a.MAD', 'mysql/galera-events-db1'], ['mysql/a']],
     'a table in the schema `sys`' => [['sys/customers.frm', 'sys/customers.ibd'], ['sys/customers']],
     'what a check of the file system has saved' => [['lost+found/#1234'], ['lost+found']],
     'tables in a folder lost+found' => [['lost+found/a.ibd'], ['lost+found']],
