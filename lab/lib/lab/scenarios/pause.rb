@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-Lab::Scenario.define 'pause', 'a paused cluster is left alone, also in an outage, and recovers when the pause ends' do
+Lab::Scenario.define 'pause', 'a paused cluster is left alone, and catches up when it is resumed' do
   with_ledger do |ledger|
     file = '/etc/mysql/mariadb.conf.d/80-galera.cnf'
     edited = -> { member(1).run('cat', file).include?('edited by hand') }
@@ -27,15 +27,18 @@ Lab::Scenario.define 'pause', 'a paused cluster is left alone, also in an outage
     Lab::Shell.wait_until('the setting and the option file', seconds: 90, every: 2) { tuned.call && !edited.call }
     await_end_of_work
     expect server_starts.first(2) == starts.first(2), 'a running server was restarted'
+  end
+end
 
-    note 'all servers stop during a second pause, which ends on time'
+Lab::Scenario.define 'pause-and-outage', 'all servers stop during a pause, and recover when its time is over' do
+  with_ledger do |ledger|
     planned('pause', '--yes', '--timeout', '2m')
     starts = server_starts
     cluster.members.each do |machine|
       ledger.wait_for_rows(5)
       stop_database(machine)
     end
-    expect_ok run_together
+    expect_ok run_agent(member(3))
     note await_status(/: down/, /notice: the cluster is paused/)
     expect server_starts == starts, 'a server was started'
     planned('pause', '--for', '5s', '--yes')
