@@ -77,12 +77,19 @@ module PuppetX
       def process(written, judge)
         local = local_status(written)
         problems = local&.problems || judge.problems_of_run(written['certname'], Time.iso8601(written['seen']))
-        # What the last agent run waited for is over if the cluster is healthy now.
-        waits_for = local && problems.empty? ? [] : written['waits_for']
+        notices = local ? pause_notices(written['variables']) : []
+        # What the last agent run waited for is over if the cluster is healthy now. A pause is no problem.
+        waits_for = local && (problems.empty? || notices.any?) ? [] : written['waits_for']
         member = written.slice('certname', 'resource', 'plan', 'seen')
                         .merge('role' => nil, 'state' => local ? local.state : written['states'].join(', '))
-        { 'cluster' => written['variables']['cluster'], 'state' => nil, 'size' => nil, 'notices' => [],
+        { 'cluster' => written['variables']['cluster'], 'state' => nil, 'size' => nil, 'notices' => notices,
           'members' => [member], 'backups' => [], 'decisions' => [], **verdict(written, waits_for, problems) }
+      end
+
+      def pause_notices(variables)
+        text = variables.dig('the_outlook', 'pause', 'text') or return []
+        [{ 'member' => nil, 'text' => "at this node's last agent run, the cluster was #{text}",
+           'next' => "'puppet galera resume #{variables['cluster']} --yes' on the orchestrator's host ends the pause" }]
       end
 
       # nil for a plan of another module: only Galera's have these variables.

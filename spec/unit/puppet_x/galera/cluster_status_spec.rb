@@ -188,6 +188,13 @@ RSpec.describe PuppetX::Galera::ClusterStatus do
         end
       end
 
+      it 'shows a pause, which does not make the cluster blocked' do
+        known = { 'seen' => {}, 'service_name' => 'mariadb', 'the_outlook' => { 'pause' => { 'text' => 'paused' } } }
+        write('one', root.merge('variables' => root['variables'].merge(known.transform_values { { 'value' => _1 } })))
+        watcher_reports('degraded')
+        expect(described_class.table(status)).to include('c1: degraded', 'the cluster was paused')
+      end
+
       it 'does not trust an old report' do
         watcher_reports('healthy', age: 20)
         expect(status).to include('health' => 'unknown')
