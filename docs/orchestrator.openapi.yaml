@@ -298,6 +298,7 @@ paths:
     parameters:
       - {$ref: '#/components/parameters/Title'}
       - {name: input, in: path, required: true, schema: {type: string}, description: 'a queue of the plan with `operator => true`'}
+      - {name: module, in: query, schema: {type: string}, description: 'whose input is meant if an heir has one of the same name; default: the heir''s'}
     post:
       operationId: order
       summary: Send an operator input to a cluster
@@ -791,6 +792,7 @@ components:
       required: [epoch, clusters]
       properties:
         epoch: {type: integer}
+        refused: {type: array, items: {type: string}, description: why declarations are not in effect; absent if all are}
         clusters:
           type: array
           items:
