@@ -7,6 +7,7 @@
 #include "check/checker.h"
 #include "check/competition.h"
 #include "check/flow.h"
+#include "check/misspellings.h"
 
 namespace plan::check {
 
@@ -45,7 +46,7 @@ void look_for(const std::string& plan, const syntax::ParsedFile& file, diagnosti
                      "a catalog looks for each plan in the file of its name: rename the plan or the file");
 }
 
-void learn(std::vector<Text> texts, Study& study, Notes* notes) {
+void learn(std::vector<Text> texts, Study& study) {
   Findings& findings = study.findings;
   findings.sources = std::make_shared<diagnostics::Sources>();
   diagnostics::Diagnostics found;
@@ -67,7 +68,8 @@ void learn(std::vector<Text> texts, Study& study, Notes* notes) {
   }
   study.model = std::make_unique<const Model>(study.files, study.aliases, found);
   const Model& model = *study.model;
-  check(model, found, notes, &resource_types);
+  const Members members = check(model, found, &study.notes, &resource_types);
+  check_misspellings(model, *findings.sources, members, study.notes, found);
   for (const auto& shape : model.shapes()) findings.plans.push_back(shape->lineage->name);
   for (diagnostics::Diagnostic& one : found.sorted()) {
     if (judged[one.span.source]) findings.diagnostics.push_back(std::move(one));
@@ -78,14 +80,14 @@ void learn(std::vector<Text> texts, Study& study, Notes* notes) {
 
 Findings check_texts(std::vector<Text> texts) {
   Study all;
-  learn(std::move(texts), all, nullptr);
+  learn(std::move(texts), all);
   return std::move(all.findings);
 }
 
 std::unique_ptr<const Study> study_texts(std::vector<Text> texts, std::string_view unknown) {
   auto all = std::make_unique<Study>();
   all->notes.unknown = unknown;
-  learn(std::move(texts), *all, &all->notes);
+  learn(std::move(texts), *all);
   return all;
 }
 

@@ -27,6 +27,20 @@ bool is_within(const std::vector<std::uint32_t>& places, Span span) {
   return first != places.end() && *first < span.end;
 }
 
+// The plans of another module count as one, so that it can gain parts without breaking its heirs.
+bool has_too_many_ancestors(const Shape& shape) {
+  constexpr std::size_t kMaxDepth = 4 * kMaxAncestors;
+  const auto module_of = [](const Shape& one) {
+    const std::string_view name = one.lineage->name;
+    return name.ends_with(kTestSuffix) ? name : name.substr(0, name.find("::"));
+  };
+  std::size_t counted = 0, depth = 0;
+  for (const Shape* at = &shape; at->parent != nullptr && depth <= kMaxDepth; at = at->parent, ++depth) {
+    if (module_of(*at) == module_of(shape) || module_of(*at) != module_of(*at->parent)) ++counted;
+  }
+  return counted > kMaxAncestors || depth > kMaxDepth;
+}
+
 }  // namespace
 
 syntax::Name name_of(const Shape::MemberOf& of) {
@@ -152,9 +166,7 @@ void Model::find_parents() {
     }
   }
   for (const auto& shape : shapes_) {
-    std::size_t ancestors = 0;
-    for (const Shape* at = shape->parent; at != nullptr; at = at->parent) ++ancestors;
-    if (ancestors <= kMaxAncestors) continue;
+    if (!has_too_many_ancestors(*shape)) continue;
     report(Code::too_many, shape->decl->parent.span,
            "plan '" + shape->lineage->name + "' has more than " + std::to_string(kMaxAncestors) + " ancestors",
            "merge some of these plans to shorten the chain");

@@ -91,11 +91,10 @@ void Model::collect_symbols(const Shape& shape) {
   std::erase_if(visible, [&](const Shape::MemberOf& one) { return !shape.sees(one); });
   visible_[&shape] = by_name(shape, all, std::move(visible));
   Symbols& outside = outside_[&shape] = by_name(shape, all, shape.members);
-  for (const auto& [_, one] : all.variables) {
-    if (one.parameter) outside.variables[one.name] = one;
-  }
-  for (const auto& [_, one] : all.queues) {
-    if (one.decl != nullptr && one.decl->direction != syntax::Direction::internal) outside.queues[one.name] = one;
+  for (const Shape::MemberOf& one : shape.members) {      // an heir's comes last, and keeps the name
+    if (!one.is_interface()) continue;
+    if (one.member->kind == MemberKind::variable) outside.variables[one.name] = all.variables.at(one.key);
+    else outside.queues[one.name] = all.queues.at(one.key);
   }
 }
 

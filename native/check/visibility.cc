@@ -6,6 +6,8 @@
 
 #include "check/builtins.h"
 #include "check/checker.h"
+#include "check/consulted.h"
+#include "syntax/children.h"
 #include "syntax/printer.h"
 
 namespace plan::check {
@@ -80,15 +82,48 @@ bool serves_other_queues(const syntax::ActionDecl& inherited, const MemberOf& ad
          std::ranges::any_of(added.owner->decl->members, declares_one);
 }
 
-// Why a member of another module does not override the offered one of its name; empty if it does.
-std::string_view obstacle_to_override(const MemberOf& offered, const MemberOf& added) {
+// Null unless it is made of built-in types alone: aliases have no targets yet while members are placed.
+types::TypePtr plain_type(const Model& model, const MemberOf& member) {
+  const syntax::Expr* type = member.queue != nullptr ? member.member->queue->type : member.member->variable->type;
+  if (type == nullptr) return nullptr;
+  for (std::vector<const syntax::Expr*> open{type}; !open.empty();) {
+    const syntax::Expr& part = *open.back();
+    open.pop_back();
+    if (part.kind == syntax::ExprKind::class_ref) {
+      const types::TypePtr named = model.named_type(as<syntax::ClassRef>(part).name, member.owner);
+      if (!named || named->kind == types::TypeKind::alias) return nullptr;
+    }
+    syntax::for_each_child(part, [&](const syntax::Expr& child) { open.push_back(&child); });
+  }
+  return model.constant_type(*type, member.owner);
+}
+
+// For two parameters, inputs or outputs. An heir has always known a required parameter: no later version can add one.
+std::string_view obstacle_in_interface(const Model& model, const MemberOf& inherited, const MemberOf& added) {
+  if (inherited.queue == nullptr && inherited.member->variable->value == nullptr) return {};
+  if (!added.owner->sees(inherited)) return "that one is not offered";
+  if (inherited.queue != nullptr) {
+    const syntax::QueueDecl& theirs = *inherited.member->queue;
+    const syntax::QueueDecl& ours = *added.member->queue;
+    if (theirs.direction != ours.direction || takes_operator(theirs) != takes_operator(ours)) {
+      return "that one is declared differently (input, operator input or output)";
+    }
+  }
+  return overlap(plain_type(model, inherited), plain_type(model, added)) ? "" : "that one has another type";
+}
+
+// Why a member of another module does not override the inherited one of its name; empty if it does.
+std::string_view obstacle_to_override(const Model& model, const MemberOf& offered, const MemberOf& added) {
   const syntax::Member& theirs = *offered.member;
+  if (offered.is_interface() && added.is_interface()) return obstacle_in_interface(model, offered, added);
   if (offered.is_for_old_heirs()) return "that one is kept only for plans that read or call it";
   if (theirs.kind == MemberKind::alias) return added.member->alias->extends ? "" : "types can only be extended";
   if (offered.is_final) return "that one is final";
   if (theirs.kind == MemberKind::queue && theirs.queue->direction != added.member->queue->direction) {
     return "that one is declared differently (input, output or queue)";
   }
+  const bool is_typed = theirs.kind == MemberKind::queue || theirs.kind == MemberKind::variable;
+  if (is_typed && !overlap(plain_type(model, offered), plain_type(model, added))) return "that one has another type";
   if (theirs.kind == MemberKind::action && serves_other_queues(*theirs.action, added)) {
     return "that one takes from other queues";
   }
@@ -182,19 +217,24 @@ MemberOf* Model::overridden_by(Shape& shape, const std::vector<std::size_t>& nam
   const MemberOf* refused = nullptr;
   for (auto i = namesakes.rbegin(); i != namesakes.rend(); ++i) {
     MemberOf& inherited = shape.members[*i];
-    if (inherited.is_interface() && added.is_interface()) return &inherited;  // a process has one of each name
-    if (!shape.sees(inherited)) continue;
+    if (!shape.sees(inherited) && !(inherited.is_interface() && added.is_interface())) continue;
     const bool protected_from_it = inherited.origin->guarded && inherited.origin->module != shape.module;
     if (!protected_from_it && !inherited.is_for_old_heirs()) return &inherited;
-    if (obstacle_to_override(inherited, added).empty()) return &inherited;
+    if (obstacle_to_override(*this, inherited, added).empty()) return &inherited;
     refused = &inherited;
   }
   const std::string own = shown(added) + " stays this plan's own and ";
   if (refused != nullptr) {
-    report(Code::overrides_nothing, name_of(added).span,
-           own + "does not replace that of plan " + quoted(refused->origin->lineage->name) + ": " +
-               std::string(obstacle_to_override(*refused, added)),
-           "the inherited code keeps using its own; rename this one to make that clear");
+    const auto consults_it = [&](const MemberOf& one) { return stands_in_for(shape, one, added); };
+    if (std::ranges::any_of(shape.members, consults_it)) return nullptr;
+    const std::string qualified = std::string(refused->origin->module) + "::" + std::string(added.name);
+    report(
+        Code::overrides_nothing, name_of(added).span,
+        own + "does not replace that of plan " + quoted(refused->origin->lineage->name) + ": " +
+            std::string(obstacle_to_override(*this, *refused, added)),
+        refused->is_interface() && added.is_interface()
+            ? "the inherited code keeps using its own, which manifests and operators can name as " + quoted(qualified)
+            : "the inherited code keeps using its own; rename this one to make that clear");
   } else if (kind == MemberKind::action || kind == MemberKind::function) {
     const std::string advice(advice_for(shape, kind, added.name));
     if (!advice.empty()) {

@@ -116,7 +116,7 @@ void PlanCompiler::collect_reference(const syntax::ActionDecl& decl, const synta
            is_target(*static_cast<const syntax::Assign&>(*item.statement).target, name);
   });
   if (assigned) return;
-  code.unconditional_references.push_back({expression(*target.receiver), std::string(target.name.text)});
+  code.unconditional_references.push_back({expression(*target.receiver), name_in_others(target.name.text)});
   code.dependencies.references = true;
 }
 
@@ -160,6 +160,7 @@ void PlanCompiler::arc_source(const syntax::Arc& arc, ArcCode& code) {
     case SourceKind::state: return state_source(source, code);
     case SourceKind::reference:
       code.mark = "reference " + code.name;
+      code.name = name_in_others(source.name.text);
       code.reference = expression(*source.reference);
       dependencies_->references = true;
       dependencies_->endings |= code.name == "ended";

@@ -45,7 +45,7 @@ NodePtr PlanCompiler::method_call(const syntax::MethodCall& expr) {
       dependencies_->references = true;
       dependencies_->endings |= expr.name.text == "ended";
     }
-    return std::make_shared<MemberNode>(expr.span, std::move(receiver), std::string(expr.name.text));
+    return member_of(expr, std::move(receiver));
   }
   const bool bare = !expr.has_parentheses && !expr.lambda;
   if (bare && compiler_.late() && types::Uri::has_part(expr.name.text) && code_.function(expr.name.text) == kNone) {

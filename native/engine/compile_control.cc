@@ -71,8 +71,7 @@ NodePtr PlanCompiler::send(const syntax::Send& expr) {
   if (expr.target->kind == ExprKind::method_call) {
     const auto& reference = as<syntax::MethodCall>(*expr.target);
     NodePtr receiver = expression(*reference.receiver);
-    return make(SendNode::Target::queue, kNone,
-                std::make_shared<MemberNode>(reference.span, std::move(receiver), std::string(reference.name.text)));
+    return make(SendNode::Target::queue, kNone, member_of(reference, std::move(receiver)));
   }
   const std::string_view name = as<syntax::NameExpr>(*expr.target).name;
   if (name == "state") return make(SendNode::Target::state, kNone, nullptr);

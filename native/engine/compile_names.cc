@@ -2,7 +2,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "check/consulted.h"
 #include "engine/compiler.h"
+#include "engine/namesakes.h"
 #include "functions/function.h"
 
 namespace plan::engine {
@@ -27,16 +29,32 @@ void PlanCompiler::choose_names() {
   if (!shape_.has_guarded_ancestor) return;
   const auto rank = [](const Shape::MemberOf& one) { return one.is_interface() ? 2 : one.is_for_old_heirs() ? 0 : 1; };
   std::map<std::pair<syntax::MemberKind, std::string_view>, const Shape::MemberOf*> holders;
+  std::map<std::string_view, const Shape::MemberOf*> shown;      // `$reference.name` is a parameter or a queue
   for (const Shape::MemberOf& member : shape_.members) {
     const Shape::MemberOf*& holder = holders[{member.member->kind, member.name}];
     const Shape::MemberOf* loser = holder == nullptr || rank(member) >= rank(*holder) ? std::exchange(holder, &member) : &member;
     if (loser != nullptr) renamed_.emplace(loser->member->kind, loser->key);
+    const Shape::MemberOf* hidden = member.is_interface() ? std::exchange(shown[member.name], &member) : nullptr;
+    if (hidden != nullptr && !member.origin->sees(*hidden)) renamed_.emplace(hidden->member->kind, hidden->key);
   }
 }
 
 std::string PlanCompiler::name_of(const Shape::MemberOf& member) const {
   if (!renamed_.contains({member.member->kind, member.key})) return std::string(member.name);
   return member.key == member.name ? std::string(member.origin->module) + "::" + std::string(member.name) : std::string(member.key);
+}
+
+std::string PlanCompiler::name_in_others(std::string_view name) const {
+  const bool qualify = !compiler_.late() && has_namesake(compiler_.model(), module_, name);
+  return qualify ? std::string(module_) + "::" + std::string(name) : std::string(name);
+}
+
+NodePtr PlanCompiler::member_of(const syntax::MethodCall& expr, NodePtr receiver) const {
+  if (compiler_.member(expr) != check::Member::of_value) {
+    std::string name = name_in_others(expr.name.text);
+    if (name != expr.name.text) return qualified_member(expr.span, std::move(receiver), std::move(name));
+  }
+  return std::make_shared<MemberNode>(expr.span, std::move(receiver), expr.name.text);
 }
 
 std::uint32_t PlanCompiler::variable_slot(std::string_view name) const {
@@ -52,7 +70,7 @@ std::uint32_t PlanCompiler::place_slot(std::string_view name) const {
 std::uint32_t PlanCompiler::function_slot(std::string_view name) const {
   if (!names_) return code_.function(name);
   const Shape::MemberOf* known = names_->function(name);
-  return known ? find_key(code_.functions, known->key) : kNone;
+  return known ? find_key(code_.functions, check::called_key(compiler_.model(), shape_, *known)) : kNone;
 }
 
 const check::VariableSymbol* PlanCompiler::derived_variable(std::string_view name) const {

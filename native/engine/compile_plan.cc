@@ -21,14 +21,22 @@ std::uint32_t find_named(const auto& list, std::string_view name) {
   return kNone;
 }
 
+// `bank::x` also names an inherited member of which no heir has a namesake.
+std::uint32_t find_qualified(const auto& list, std::string_view name) {
+  const std::uint32_t named = find_named(list, name);
+  if (named != kNone || name.find("::") == std::string_view::npos) return named;
+  const std::uint32_t keyed = find_key(list, name);
+  return keyed != kNone ? keyed : find_key(list, without_module(name));
+}
+
 }  // namespace
 
 std::uint32_t RegionCode::find(std::string_view name) const {
   const auto found = std::find(states.begin(), states.end(), name);
   return found == states.end() ? kNone : static_cast<std::uint32_t>(found - states.begin());
 }
-std::uint32_t PlanCode::variable(std::string_view wanted) const { return find_named(variables, wanted); }
-std::uint32_t PlanCode::place(std::string_view wanted) const { return find_named(places, wanted); }
+std::uint32_t PlanCode::variable(std::string_view wanted) const { return find_qualified(variables, wanted); }
+std::uint32_t PlanCode::place(std::string_view wanted) const { return find_qualified(places, wanted); }
 std::uint32_t PlanCode::declared_place(std::string_view wanted) const {
   const std::uint32_t slot = place(wanted);
   return slot < kBuiltinPlaces ? kNone : slot;
@@ -157,6 +165,7 @@ void PlanCompiler::declare_function(const syntax::FunctionDecl& decl, std::strin
 void PlanCompiler::enter(const Shape& owner) {
   scope_of_types_ = &shape_.scope_of(owner);
   names_ = &compiler_.symbols(owner);
+  module_ = owner.module;
 }
 
 void PlanCompiler::compile_member(const Shape::MemberOf& member) {

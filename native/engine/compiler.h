@@ -38,6 +38,7 @@ class Compiler {
   [[nodiscard]] types::TypePtr named_type(std::string_view name, const Shape* in) const;
   [[nodiscard]] const check::Symbols& symbols(const Shape& shape) const { return data_.model->symbols(shape); }
   [[nodiscard]] const check::Symbols& by_key(const Shape& shape) const { return data_.model->by_key(shape); }
+  [[nodiscard]] const check::Model& model() const { return *data_.model; }
   // Nothing: it calls a function.
   [[nodiscard]] std::optional<check::Member> member(const syntax::Expr& expr) const;
   // A declared type as far as it is constant; null when it depends on variables.
@@ -133,6 +134,9 @@ class PlanCompiler {
   // compile_names.cc
   void choose_names();
   [[nodiscard]] std::string name_of(const Shape::MemberOf& member) const;
+  // Of a member of another process: with this code's module in front if an heir has a namesake.
+  [[nodiscard]] std::string name_in_others(std::string_view name) const;
+  [[nodiscard]] NodePtr member_of(const syntax::MethodCall& expr, NodePtr receiver) const;
   // What the name means in the plan that declares the member that is compiled; kNone.
   [[nodiscard]] std::uint32_t variable_slot(std::string_view name) const;
   [[nodiscard]] std::uint32_t place_slot(std::string_view name) const;
@@ -172,6 +176,7 @@ class PlanCompiler {
   const Shape& shape_;
   const Shape* scope_of_types_ = &shape_;      // where names of types mean something: of the member's plan
   const check::Symbols* names_ = nullptr;      // of the member's plan; null in Puppet code without a plan
+  std::string_view module_;                    // of the member's plan
   std::set<std::pair<syntax::MemberKind, std::string_view>> renamed_;      // keys of members whose name another one has
   PlanCode& code_;
   Scope root_;

@@ -1,6 +1,7 @@
 // Processes: made, given parameters, becoming a specialisation, ended.
 #include <algorithm>
 #include <functional>
+#include <map>
 
 #include "engine/nodes.h"
 #include "engine/state.h"
@@ -48,6 +49,7 @@ namespace {
 void Engine::State::set_parameters(Process& process, const Value& parameters) {
   const PlanCode& code = *process.code;
   PLAN_ASSERT(parameters.is_undef() || parameters.is(Kind::hash));
+  std::map<std::uint32_t, const Value*> qualified;      // given as `bank::x`, where `x` would do
   if (parameters.is(Kind::hash)) {
     for (const values::HashEntry& entry : parameters.as_hash().entries) {
       const std::string name = values::to_string(entry.key);
@@ -60,6 +62,7 @@ void Engine::State::set_parameters(Process& process, const Value& parameters) {
         const std::string_view near = diagnostics::nearest(name, known);
         refuse_parameter(code, "no parameter '" + name + "'" + (near.empty() ? "" : "; did you mean '" + std::string(near) + "'?"));
       }
+      if (name != code.variables[slot].name) qualified[slot] = &entry.value;
     }
   }
   const Cells before = process.variables;
@@ -73,6 +76,7 @@ void Engine::State::set_parameters(Process& process, const Value& parameters) {
       const bool first_time = process.variables[slot].version == 0;
       if (!variable.parameter && !first_time) continue;
       const Value* given = parameters.is(Kind::hash) && variable.parameter ? parameters.as_hash().find(variable.name) : nullptr;
+      if (qualified.contains(slot)) given = qualified[slot];
       Frame frame{evaluation, std::vector<Value>(variable.slots)};
       if (!given && !variable.initial && variable.parameter) refuse_parameter(code, "'" + variable.name + "' is required");
       Value value = given ? *given : (variable.initial ? variable.initial->evaluate(frame) : Value::undef());

@@ -45,7 +45,7 @@ struct Message {
   MessageKind kind = MessageKind::send;
   values::ProcessIdentity from;
   values::ProcessIdentity to;      // of a join: certname empty, resource: the title given by `$cluster`
-  std::string plan;                // of a join: the plan the sender was made with
+  std::string plan;                // of a join: the plan the sender was made with; of a send: the module of the action
   std::string name;
   values::Value value;
   std::uint64_t version = 0;       // of a publish

@@ -27,7 +27,7 @@ struct Rest {
 
 class Body final : public ReadOnlyView {
  public:
-  Body(Engine::State& state, Process& process) : ReadOnlyView(state, process) {
+  Body(Engine::State& state, Process& process, const ActionCode& action) : ReadOnlyView(state, process), action_(action) {
     state.outgoing.clear();
     state.undo.clear();
   }
@@ -210,7 +210,11 @@ class Body final : public ReadOnlyView {
     message.name = target.name == "state" ? values::to_string(value) : target.name;
     state_.require_size(value, "'", target.name);
     if (state_.tracing) note(message.to.resource + "." + target.name, value);
-    if (message.kind == MessageKind::send) message.value = std::move(value);
+    if (message.kind == MessageKind::send) {
+      message.value = std::move(value);
+      // An heir of the receiver's plan may have an input of its own with this name.
+      message.plan = action_.owner.substr(0, action_.owner.find("::"));
+    }
     add_message(std::move(message));
   }
 
@@ -281,6 +285,7 @@ class Body final : public ReadOnlyView {
   Rest& rest() { return rest_ ? *rest_ : rest_.emplace(); }
 
   std::optional<Rest> rest_;
+  const ActionCode& action_;
   std::optional<std::uint32_t> moved_;
 };
 
@@ -500,7 +505,7 @@ void Engine::State::fire(Process& process, std::uint32_t action) {
   look_at_arrivals(process, action);
   if (tracing) begin_trace(*this, process, code);
 
-  Body body(*this, process);
+  Body body(*this, process, code);
   Evaluation evaluation(body, limits.steps_per_firing, limits.call_depth);
   Frame frame{evaluation, std::move(match.slots)};
   try {

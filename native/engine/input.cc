@@ -3,6 +3,7 @@
 #include <set>
 #include <utility>
 
+#include "engine/namesakes.h"
 #include "engine/state.h"
 
 namespace plan::engine {
@@ -249,7 +250,9 @@ void Engine::State::deliver(const Message& message) {
     if (!from_orchestrator && !region.is_public) return refuse(message, "its input states are not public");
     return move(*receiver, kInputRegion, state);
   }
-  const std::uint32_t place = receiver->code->place(message.name);
+  const bool may_have_two = receiver->code->qualified && !message.plan.empty();
+  const std::uint32_t place = may_have_two ? receiver->code->place(name_in(receiver->code, message.plan + "::" + message.name))
+                                           : receiver->code->place(message.name);
   if (place == kNone || receiver->code->places[place].direction != syntax::Direction::input) {
     return refuse(message, "it has no input '" + message.name + "'");
   }

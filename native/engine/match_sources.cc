@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "engine/matcher.h"
+#include "engine/namesakes.h"
 
 namespace plan::engine {
 
@@ -94,7 +95,8 @@ void Matcher::reference_source(Source& source, const ArcCode& arc, std::uint32_t
   }
   const auto remote = state_.remotes.find(identity);
   if (remote == state_.remotes.end()) return;
-  const auto value = remote->second.values.find(arc.name);
+  const bool qualified = without_module(arc.name) != arc.name;
+  const auto value = remote->second.values.find(name_in(qualified ? state_.program->find(remote->second.plan) : nullptr, arc.name));
   if (value == remote->second.values.end()) return;
   source.enabled = true;
   source.value = value->second.value;

@@ -4,6 +4,7 @@
 #include <cctype>
 #include <functional>
 
+#include "engine/namesakes.h"
 #include "values/written.h"
 
 namespace plan::engine {
@@ -320,6 +321,7 @@ Value ReadOnlyView::current_state(std::uint32_t region) const {
 
 Value ReadOnlyView::member(const Value& reference, std::string_view name) const {
   if (const Process* process = state_.local(reference)) {
+    name = name_in(process->code, name);
     if (name == "title") return process->variables[kTitle].value;
     const std::uint32_t slot = process->code->variable(name);
     if (slot != kNone && process->code->variables[slot].parameter) return process->variables[slot].value;
@@ -332,14 +334,16 @@ Value ReadOnlyView::member(const Value& reference, std::string_view name) const 
   const auto remote = state_.remotes.find(reference.as_process().identity);
   if (remote != state_.remotes.end()) {
     const PlanCode* code = state_.program->find(remote->second.plan);
+    name = name_in(code, name);
     const std::uint32_t slot = code ? code->variable(name) : kNone;
     const bool ending = name == "ended" && (!code || !code->shows(name));
-    if (slot != kNone || ending) {
+    const bool is_queue = slot != kNone && !code->variables[slot].parameter && code->declared_place(name) != kNone;
+    if ((slot != kNone && !is_queue) || ending) {
       const auto value = remote->second.values.find(name);
       return value == remote->second.values.end() ? Value::undef() : value->second.value;
     }
   }
-  return Value::queue(reference, std::string(name));
+  return Value::queue(reference, std::string(without_module(name)));      // the message names the module
 }
 
 Value GuardView::member(const Value& reference, std::string_view name) const {

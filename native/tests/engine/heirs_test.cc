@@ -170,6 +170,73 @@ TEST(Heirs, AnExtendedRecordIsStoredWithAllMembers) {
   EXPECT_THAT(actor.letters(), ElementsAre(HasSubstr("rack")));
 }
 
+// Both modules have a parameter `$rate`, and inputs `offers_in` and `replies`.
+constexpr std::string_view kNamesakes = R"(
+plan bank::client { offers log, $cluster
+  public String $cluster = 'x'
+  public Integer $rate = 1
+  input Integer offers_in
+  output Any log
+  action join { orchestrate(self) }
+  action reply { $n <- offers_in
+    $n + 10 -> $orchestrator.replies } }
+plan bank::desk inherits orchestrator[Bank::Client] { offers log, clients
+  public input Integer replies
+  output Any log
+  queue Bank::Client clients
+  action greet { [_, $value] <- requests
+    $value.rate -> $value.offers_in
+    $value -> clients }
+  action note { $n from $who <- replies
+    $rate <- $who.rate
+    "bank ${n} ${rate}" -> log } }
+plan site::client inherits bank::client {
+  public Integer $rate = 2
+  input Integer offers_in
+  action reply { $n <- offers_in
+    $n + 20 -> $orchestrator.replies } }
+plan site::desk inherits bank::desk {
+  public input Integer replies
+  action greet { $value <- clients
+    $value.rate -> $value.offers_in }
+  action note { $n from $who <- replies
+    $rate <- $who.rate
+    "site ${n} ${rate}" -> log } })";
+
+TEST(Heirs, MessagesAndReferencesMeanTheMembersOfTheirOwnModule) {
+  Actor desk(bundle_of(kNamesakes, "site::desk"), "Desk[x]", "{}", "puppet");
+  Actor client(bundle_of(kNamesakes, "site::client"), "Client[x]", R"({"rate": 4, "bank::rate": 3})");
+  std::vector<Message> messages = client.start().messages;
+  for (std::size_t i = 0; i < messages.size(); ++i) {
+    Actor& receiver = messages[i].to.certname == "db1" ? client : desk;
+    for (Message& one : receiver.step(Received{messages[i]}).messages) messages.push_back(std::move(one));
+    receiver.reload();
+  }
+  EXPECT_EQ(desk.queue("log"), R"(["bank 13 3","site 24 4"])");
+  EXPECT_THAT(desk.letters(), IsEmpty());
+  EXPECT_THAT(client.letters(), IsEmpty());
+}
+
+TEST(Heirs, AParentCanConsultTheNamesakeOfAFinalFunction) {
+  const auto answer = [](const std::string& members) {
+    Actor actor(R"(plan bank::account { offers final limit()
+      output Any answers
+      function limit(Integer $age) { $age * 10 }
+      function limit_of_heir(Integer $_age) >> Any { 'none' }
+      action ask { [limit(2), limit_of_heir(2)] -> answers } }
+      plan t inherits bank::account { )" +
+                members + " }");
+    actor.start();
+    return actor.queue("answers");
+  };
+  EXPECT_EQ(answer("function limit(Integer $years) { $years }"), "[[20,2]]");
+  EXPECT_EQ(answer("function limit($years) { $years }"), "[[20,2]]");
+  for (const char* other :
+       {"", "function limit() { 1 }", "function limit(String $s) { $s }", "function limit_of_heir($n) { $n }"}) {
+    EXPECT_EQ(answer(other), R"([[20,"none"]])") << other;
+  }
+}
+
 TEST(ToStruct, KeepsTheKnownMembersAndRefusesWrongOnes) {
   Actor actor(R"(plan t { type Disk = Struct[{ size => Integer, label => Optional[String] }]
     input Any found

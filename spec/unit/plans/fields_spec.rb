@@ -56,15 +56,30 @@ RSpec.describe 'the fields of records in plans/' do
     end
   end
 
-  it 'C6: finds every one that is misspelt, wherever it is read or written' do
-    expect(places.size).to be > 800
+  define_method(:expect_all_noticed) do |all|
     # One mistake can hide another that depends on it, so those that went unnoticed are tried again in smaller groups.
-    left = [8, 16].inject(places) do |rest, groups|
+    left = [8, 16].inject(all) do |rest, groups|
       rest.group_by.with_index { |_, index| index % groups }.values.flat_map { |group| unnoticed(group) }
     end
     missed = left.flat_map { |place| unnoticed([place]) }
     lines = missed.map { |path, offset| "#{path}: #{sources[path][0, offset].lines.last.strip}" }
     expect(lines).to be_empty, "the checker misses a misspelling at the end of:\n#{lines.join("\n")}"
+  end
+
+  it 'C6: finds every one that is misspelt, wherever it is read or written' do
+    expect(places.size).to be > 800
+    expect_all_noticed(places)
+  end
+
+  { 'function without parentheses' => /\.(?:empty|size|length|keys|values|sort|unique|flatten|min|max)\b(?![(:])/,
+    'destination of a message' => /-> \$\S+\.\w+/ }.each do |what, pattern|
+    it "finds every misspelt #{what}" do
+      found = plans.flat_map do |path, text|
+        code_of.call(text).enum_for(:scan, pattern).map { [path, Regexp.last_match.end(0)] }
+      end
+      expect(found.size).to be > 25
+      expect_all_noticed(found)
+    end
   end
 
   it 'has no parameter or variable that is a bare Hash or Array' do
