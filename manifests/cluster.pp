@@ -51,12 +51,18 @@ define galera::cluster (
     'planned_stop'       => $ensure ? { 'stopped' => true, default => undef },
   }.filter |$_, $value| { $value != undef }
 
+  # An heir may have a parameter of its own with the name of one that the plan does not offer.
+  $offered   = ['cluster_size', 'adopt', 'sst_secret_version', 'replication_tls']
+  $qualified = $given.map |$key, $value| {
+    if $plan == 'galera::cluster' or $key in $offered { [$key, $value] } else { ["galera::${key}", $value] }
+  }
+
   $declared = $ensure ? { 'absent' => 'absent', default => 'present' }
 
   galera::orchestrating_process { $title:
     ensure     => $declared,
     plan       => $plan,
-    parameters => $parameters + $given,
+    parameters => $parameters + Hash($qualified),
     process    => "Galera::Cluster[${title}]",
   }
 }

@@ -34,6 +34,18 @@ RSpec.describe 'galera::cluster' do
     it { expect(declaration['parameters']).to eq('cluster_size' => 3, 'planned_stop' => true) }
   end
 
+  context 'when an heir with a parameter of that name is to be stopped' do
+    let(:params) { { ensure: 'stopped', plan: 'site::change_freeze', parameters: { 'planned_stop' => false } } }
+
+    before { File.symlink("#{MODULE_ROOT}/spec/fixtures/heirs/0.2.0/site", "#{FIXTURE_MODULES}/site") }
+    after { File.unlink("#{FIXTURE_MODULES}/site") }
+
+    it 'gives each plan its own' do
+      expect(declaration['parameters'])
+        .to eq('cluster_size' => 3, 'planned_stop' => false, 'galera::planned_stop' => true)
+    end
+  end
+
   context 'with a size and more parameters' do
     let(:params) { { cluster_size: 5, parameters: { 'patience' => 10 } } }
 

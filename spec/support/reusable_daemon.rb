@@ -19,8 +19,14 @@ class ReusableDaemon < Daemon
   def serve(bundle, parameters = {})
     halt if @pid
     (Dir.children(directory) - KEPT).each { |name| FileUtils.remove_entry(path(name)) }
-    declare(TITLE, bundle['plan'], bundle['files'].to_h { |file| file.values_at('path', 'text') }, parameters)
+    declare_bundle(bundle, parameters)
     start
+  end
+
+  # While it runs, as Puppet does it
+  def redeclare(bundle, parameters = {})
+    declare_bundle(bundle, parameters)
+    signal('HUP')
   end
 
   def halt
@@ -49,6 +55,10 @@ class ReusableDaemon < Daemon
   end
 
   private
+
+  def declare_bundle(bundle, parameters)
+    declare(TITLE, bundle['plan'], bundle['files'].to_h { |file| file.values_at('path', 'text') }, parameters)
+  end
 
   def connection(certname)
     @connections[certname] ||= begin

@@ -19,9 +19,9 @@ class ScriptedMember
     @inbox = Hash.new { |inbox, queue| inbox[queue] = [] }
   end
 
-  def join(desired_role: 'any')
+  def join(desired_role: 'any', **parameters)
     published = { cluster: ReusableDaemon::TITLE, host: @certname, address: "192.0.2.#{@certname[/\d+/]}",
-                  desired_role: desired_role }
+                  desired_role: desired_role, **parameters }
     exchange(kind: 'join', name: '', value: published)
   end
 

@@ -7,8 +7,8 @@ Puppet::Type.newtype(:plan_orchestrator_alerts) do
     @summary Shows the alerts of this host's orchestrator as warnings of the run.
 
     Declared by `galera::orchestrator`. Alerts are a port that is taken, certificates that expire soon or cannot be used,
-    and a full disk. The resource never changes and never fails. A `--noop` run does not ask, because the request could
-    start the daemon.
+    a refused declaration, and a full disk. The resource never changes and never fails. A `--noop` run does not ask,
+    because the request could start the daemon.
 
     @example
       plan_orchestrator_alerts { '/run/plan-orchestrator/control.sock': }

@@ -109,8 +109,9 @@ module PuppetX
 
       # Says something to a cluster, by an input of its plan that is `operator => true`; `value` as JSON has it. With
       # `dry_run` nothing changes. Returns what came, or would come, of it.
+      # The input is this module's, also where an heir of the plan has one of that name.
       def order(title, input, value, dry_run: false)
-        post("#{path_of(title)}/inputs/#{segment(input)}", { 'value' => value, 'dry_run' => dry_run })
+        post("#{path_of(title)}/inputs/#{segment(input)}?module=galera", { 'value' => value, 'dry_run' => dry_run })
       end
 
       # The whole store, as the bytes of a SQLite file.

@@ -65,7 +65,12 @@ std::string name_of(const Call& call) { return call.segments.empty() ? "" : call
 
 Response services(const Call& call) {
   const std::string alert = call.service.full() ? store_full().message : call.gauges.role.problem;
-  return services_status(state_of(call), alert, call.gauges.warnings, name_of(call), call.query, [&call](bool debug) {
+  std::vector<std::string> warnings = call.gauges.warnings;
+  const boost::json::value described = call.service.describe();
+  if (const auto* refused = described.as_object().if_contains("refused")) {
+    for (const auto& message : refused->as_array()) warnings.emplace_back(message.as_string());
+  }
+  return services_status(state_of(call), alert, warnings, name_of(call), call.query, [&call](bool debug) {
     boost::json::object status{{"clusters", call.service.titles().size()}, {"connections", call.gauges.connections}};
     if (debug) status["epoch"] = call.service.epoch();
     return status;
@@ -183,7 +188,9 @@ Result<Service::Order> read_order(const Call& call) {
   if (fields.error()) return *fields.error();
   // Who has no certificate came by the control socket.
   const std::string by = call.request.peer ? call.request.peer->certname : call.request.account + "@" + call.service.certname();
-  return Service::Order{call.segments.at(0), call.segments.at(1), by, *value, dry_run != nullptr && dry_run->get_bool(), call.request.address};
+  const auto module = call.query.find("module");
+  const std::string input = (module == call.query.end() ? "" : module->second + "::") + call.segments.at(1);
+  return Service::Order{call.segments.at(0), input, by, *value, dry_run != nullptr && dry_run->get_bool(), call.request.address};
 }
 
 Response order(const Call& call) {

@@ -1,4 +1,5 @@
 // Which processes are served: made, taken on from the store, changed, given up.
+#include "engine/code.h"
 #include "engine/program.h"
 #include "orchestrator/memory_loss.h"
 #include "orchestrator/service/service_state.h"
@@ -12,6 +13,40 @@ constexpr std::size_t kMaxStateBytes = 1024 * 1024 * 1024;   // our own text: a 
 
 Refusal refusal(const Declaration& declaration, Error error) {
   return {declaration.title, declaration.origin, std::move(error)};
+}
+
+// The first ancestor after the built-in one.
+std::string_view family_of(const engine::PlanCode& plan) {
+  const types::PlanLineage* at = plan.lineage.get();
+  while (at->parent && at->parent->name != "orchestrator") at = at->parent.get();
+  return at->name;
+}
+
+std::string_view module_of(std::string_view plan) { return plan.substr(0, plan.find("::")); }
+
+// The state of a process, for the plan that it is to have. A related plan takes it over by name, like a later version.
+Result<boost::json::value> state_for(const Process& process, const engine::PlanCode& next) {
+  boost::json::value snapshot = process.engine->snapshot();
+  const engine::PlanCode& current = *process.program->find(process.declaration.plan);
+  if (current.name == next.name) return snapshot;
+  if (family_of(current) != family_of(next)) {
+    return Error{"declaration.state", "its state belongs to plan '" + current.name + "', which has no ancestor in common with '" + next.name + "'",
+                 "Declare a plan that has one, or use another title to begin with a new state."};
+  }
+  auto& root = snapshot.at("processes").at(0).as_object();
+  const bool has_become_another = root.at("plan") != root.at("made_with");
+  root["made_with"] = next.name;
+  if (!has_become_another) root["plan"] = next.name;
+  // No stored name is an heir's, so the new heir's members must not take the values of their namesakes.
+  if (module_of(current.name) == module_of(family_of(current))) root["qualified"] = true;
+  return snapshot;
+}
+
+std::string describe_refusal(const Refusal& refusal, bool served) {
+  constexpr std::size_t kMaxReason = 1000;   // the log has all diagnostics
+  return "the declaration of '" + refusal.title + "' is refused, and " +
+         (served ? "its previous plan and parameters stay in effect: " : "it is not served: ") +
+         clipped(refusal.error.message, kMaxReason) + (refusal.error.help.empty() ? "" : ". " + refusal.error.help);
 }
 
 }  // namespace
@@ -95,16 +130,19 @@ std::optional<Error> Service::State::change(Process& process, StoredDeclaration 
   auto trial = foundry.create(wanted, *program, now);
   if (!trial) return trial.error();
   if (other_program) {
-    auto engine = foundry.restore(wanted, *program, process.engine->snapshot(), now);
+    const auto snapshot = state_for(process, *(*program)->find(wanted.plan));
+    if (!snapshot) return snapshot.error();
+    auto engine = foundry.restore(wanted, *program, *snapshot, now);
     if (!engine) return engine.error();
     process.engine = std::move(engine).value();
     process.program = std::move(program).value();
   }
+  const std::string switches = wanted.plan == process.declaration.plan ? " switches to another version of its plan" : " switches to plan " + wanted.plan;
   process.declaration = std::move(wanted);
   process.declared_anew = true;
   mark_changed(process);
   revise(process);
-  log(LogLevel::info, process.declaration.title + ":" + (other_program ? " switches to another version of its plan" : "") +
+  log(LogLevel::info, process.declaration.title + ":" + (other_program ? switches : "") +
                           (other_program && other_parameters ? " and" : "") +
                           (other_parameters ? " gets new parameters" : ""));
   if (!other_parameters) {
@@ -203,8 +241,13 @@ std::vector<Refusal> Service::State::configure(Instant now) {
     if (process.served()) titles.emplace(process.declaration.title, &process);
   }
   if (std::exchange(forked, false)) end_conversations(now);
+  const auto before = std::exchange(refused, {});
   for (const auto& one : refusals) {
+    refused[one.title] = describe_refusal(one, titles.contains(one.title));
     log(LogLevel::error, one.title + ": refused: " + one.origin + ": " + one.error.message);
+  }
+  if (refused != before) {
+    for (const auto& [_, process] : titles) revise(*process);
   }
   return refusals;
 }

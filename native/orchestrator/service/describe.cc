@@ -126,7 +126,11 @@ boost::json::value Service::describe() const {
     one["members"] = state_->members(process).size();
     clusters.push_back(std::move(one));
   }
-  return boost::json::object{{"epoch", state_->epoch}, {"clusters", std::move(clusters)}};
+  boost::json::object all{{"epoch", state_->epoch}, {"clusters", std::move(clusters)}};
+  boost::json::array refused;
+  for (const auto& [_, message] : state_->refused) refused.emplace_back(message);
+  if (!refused.empty()) all["refused"] = std::move(refused);
+  return all;
 }
 
 boost::json::value Service::describe(std::string_view title) const {

@@ -1,6 +1,7 @@
 // What operators say to served processes.
 #include <algorithm>
 
+#include "engine/code.h"
 #include "engine/program.h"
 #include "orchestrator/service/service_state.h"
 #include "values/json.h"
@@ -91,6 +92,13 @@ std::string timeline_entry(const Service::Order& order, const std::string& value
   return sent + (order.value.is_object() || order.value == true ? "" : value) + ": " + text;
 }
 
+// `galera::starts` is logged and shown as `starts`, unless the plan means another input by that.
+std::string shortest_name(const Process* process, const std::string& input) {
+  const engine::PlanCode* plan = process == nullptr ? nullptr : process->program->find(process->declaration.plan);
+  const std::string plain(engine::without_module(input));
+  return plan == nullptr || plan->place(plain) == plan->place(input) ? plain : input;
+}
+
 }  // namespace
 
 Result<boost::json::value> Service::State::order(const Order& order, Instant now) {
@@ -121,9 +129,11 @@ std::string Service::State::shown_value(const Order& order, std::string_view cod
   return " " + clipped(values::inspect(*values::from_json(order.value, served(order.title)->program.get())), kValueLogged);
 }
 
-Result<boost::json::value> Service::order(const Order& order, Instant now) {
+Result<boost::json::value> Service::order(const Order& given, Instant now) {
   State& state = *state_;
   if (state.failure) return *state.failure;
+  Order order = given;
+  order.input = shortest_name(state.served(given.title), given.input);
   auto answer = state.order(order, now);
   std::string code = order.dry_run ? "dry_run" : "ok";
   if (!answer) code = answer.error().code;

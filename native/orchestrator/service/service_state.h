@@ -46,6 +46,7 @@ struct Service::State {
   std::optional<std::uint64_t> new_epoch;
   std::uint64_t since = 0;                                        // the epoch of this process of the daemon
   std::vector<Declaration> declarations;                          // as configure() was last told
+  std::map<std::string, std::string, std::less<>> refused;        // by title: why its declaration is not in effect
   std::set<std::string> unwitnessed;                              // served, and not known to the witness yet
   bool full = false;                                              // the last commit found no room
   std::optional<Error> failure;

@@ -430,11 +430,16 @@ boost::json::value Service::overview(std::string_view title, Instant now, std::c
   }
   const auto* bootstrapped = answer.as_object().if_contains("bootstrapped");
   const auto* paused = answer.as_object().if_contains("paused");
+  boost::json::array all_notices = notices(answer, now);
+  if (const auto refused = state_->refused.find(title); refused != state_->refused.end()) {
+    all_notices.push_back({{"member", nullptr}, {"text", refused->second},
+                           {"next", "correct the manifest, and run 'puppet agent -t' on the orchestrator's host"}});
+  }
   boost::json::value shown = boost::json::object{
       {"cluster", process->declaration.title}, {"plan", process->declaration.plan}, {"revision", std::max(process->revision, process->shown)},
       {"health", health}, {"state", engine.state_name()}, {"size", answer.at("size")},
       {"problems", std::move(troubles)}, {"waits", of_all}, {"members", std::move(members)}, {"decisions", answer.at("decisions")},
-      {"notices", notices(answer, now)}, {"backups", backups(answer)},
+      {"notices", std::move(all_notices)}, {"backups", backups(answer)},
       {"paused", paused != nullptr && *paused == true},
       {"bootstrapped", bootstrapped != nullptr && *bootstrapped == true}};
   redact(shown);

@@ -41,6 +41,10 @@ module Heirs
       File.exist?(state_file) ? PuppetX::Plan::WrittenDown.process_in(state_file) : {}
     end
 
+    def stored_process
+      JSON.parse(File.read(state_file))['engine']['processes'].first
+    end
+
     private
 
     def run_id

@@ -30,6 +30,11 @@ module Heirs
       end
     end
 
+    # The heir's. Of two variables or queues with one name, one has its module in front.
+    def process
+      @agent ? @agent.stored_process : @daemon.get(CLUSTER)['state']['processes'].values.first
+    end
+
     private
 
     # Warnings are allowed: the checker may tell an heir that a name of its own is now one of its parent, too.
