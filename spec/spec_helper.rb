@@ -10,9 +10,10 @@ $LOAD_PATH.unshift(File.join(MODULE_ROOT, 'lib'))
 
 require 'rspec-puppet'
 
-# The module path of the specs holds a link to this module, and is gone afterwards.
+# The module path of the specs holds links to this module and to one with heirs of its plans, and is gone afterwards.
 FIXTURE_MODULES = Dir.mktmpdir('galera-spec-modules')
 File.symlink(MODULE_ROOT, File.join(FIXTURE_MODULES, 'galera'))
+File.symlink(File.join(MODULE_ROOT, 'spec/fixtures/heirs/0.2.0/site'), File.join(FIXTURE_MODULES, 'site'))
 
 RSpec.configure do |config|
   config.mock_with :rspec

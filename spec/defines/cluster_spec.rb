@@ -37,9 +37,6 @@ RSpec.describe 'galera::cluster' do
   context 'when an heir with a parameter of that name is to be stopped' do
     let(:params) { { ensure: 'stopped', plan: 'site::change_freeze', parameters: { 'planned_stop' => false } } }
 
-    before { File.symlink("#{MODULE_ROOT}/spec/fixtures/heirs/0.2.0/site", "#{FIXTURE_MODULES}/site") }
-    after { File.unlink("#{FIXTURE_MODULES}/site") }
-
     it 'gives each plan its own' do
       expect(declaration['parameters'])
         .to eq('cluster_size' => 3, 'planned_stop' => false, 'galera::planned_stop' => true)

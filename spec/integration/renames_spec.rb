@@ -70,7 +70,7 @@ RSpec.describe 'a member whose resource is renamed' do
     JSON.parse(session.config['admission'].split('.')[1].tr('-_', '+/').unpack1('m')).values_at('cluster', 'resource')
   end
 
-  %w[b896a25 e3c8b93].product(%w[host leader follower]).each do |release, define|
+  %w[b896a25 e3c8b93 63d3abb].product(%w[host leader follower]).each do |release, define|
     it "continues the process of #{release} as galera::#{define}, with an admission for it" do
       store(old, release: release)
       FakeSession.prepare(wants: ['installed'])

@@ -26,7 +26,8 @@ module Lab
       }
     PUPPET
     MORE_PARAMETERS = { '0.1.0' => '',
-                        '0.2.0' => "override_options => { 'mysqld' => { 'wait_timeout' => 600 } }," }.freeze
+                        '0.2.0' => "override_options => { 'mysqld' => { 'wait_timeout' => 600 } },",
+                        '0.3.0' => 'drain_timeout => 30,' }.freeze
 
     private
 
@@ -56,42 +57,43 @@ module Lab
   end
 end
 
-Lab::Scenario.define 'released-upgrade',
-                     'an earlier release and this one in one cluster, through an outage: all rows are there' do
-  manual_runs
-  server.install_module(Lab::EarlierRelease.find)
-  fresh_cluster
-  expect_ok run_together
-  expect_whole
-
-  keep_ledger do |ledger|
-    server.environment.copy(Lab::Scenario::EARLIER)
-    server.install_module(Lab::Release.find)
-    generate_types('production', Lab::Scenario::EARLIER)
-    note 'one member has this release, the others and the orchestrator the earlier one'
-    expect_databases_untouched { expect_ok run_both_releases }
-    note 'the orchestrator has this release, too'
-    expect_databases_untouched { expect_ok [orchestrator_run, *run_both_releases] }
+{ 'released-upgrade' => 'b896a25', 'released-upgrade-0.3.0' => '63d3abb' }.each do |name, commit|
+  Lab::Scenario.define name, 'an earlier release and this one in one cluster, through an outage: all rows are there' do
+    manual_runs
+    server.install_module(Lab::EarlierRelease.find(commit))
+    fresh_cluster
+    expect_ok run_together
     expect_whole
 
-    stop_one_after_another(ledger)
-    boot(*cluster.members)
-    expect_ok run_both_releases
-    expect_whole(restarts: 1..1)
-    ledger.wait_for_rows(5)
+    keep_ledger do |ledger|
+      server.environment.copy(Lab::Scenario::EARLIER)
+      server.install_module(Lab::Release.find)
+      generate_types('production', Lab::Scenario::EARLIER)
+      note 'one member has this release, the others and the orchestrator the earlier one'
+      expect_databases_untouched { expect_ok run_both_releases }
+      note 'the orchestrator has this release, too'
+      expect_databases_untouched { expect_ok [orchestrator_run, *run_both_releases] }
+      expect_whole
 
-    note 'all have this release'
-    expect_databases_untouched { expect_ok run_together }
-    expect_second_run_changes_nothing
-    recorded = cluster_variables.fetch('nodes').transform_values { |node| node.dig('report', 'components').to_a.length }
-    expect recorded.values.all?(&:positive?), "members do not report their components yet: #{recorded}"
+      stop_one_after_another(ledger)
+      boot(*cluster.members)
+      expect_ok run_both_releases
+      expect_whole(restarts: 1..1)
+      ledger.wait_for_rows(5)
+
+      note 'all have this release'
+      expect_databases_untouched { expect_ok run_together }
+      expect_second_run_changes_nothing
+      recorded = cluster_variables.fetch('nodes').transform_values { |node| node.dig('report', 'components').to_a.length }
+      expect recorded.values.all?(&:positive?), "members do not report their components yet: #{recorded}"
+    end
+  ensure
+    server.environment.remove(Lab::Scenario::EARLIER)
+    server.install_module(Lab::Release.find)
   end
-ensure
-  server.environment.remove(Lab::Scenario::EARLIER)
-  server.install_module(Lab::Release.find)
 end
 
-{ '0.1.0' => 'b896a25', '0.2.0' => 'e3c8b93' }.each do |version, commit|
+{ '0.1.0' => 'b896a25', '0.2.0' => 'e3c8b93', '0.3.0' => '63d3abb' }.each do |version, commit|
   Lab::Scenario.define "manifest-of-#{version}",
                        "galera::member as written for #{version}: this release keeps the cluster and its settings" do
     manual_runs
