@@ -84,7 +84,7 @@ end
       note 'all have this release'
       expect_databases_untouched { expect_ok run_together }
       expect_second_run_changes_nothing
-      recorded = cluster_variables.fetch('nodes').transform_values { |node| node.dig('report', 'components').to_a.length }
+      recorded = cluster_variables.fetch('nodes').transform_values { |one| one.dig('report', 'components').to_a.length }
       expect recorded.values.all?(&:positive?), "members do not report their components yet: #{recorded}"
     end
   ensure
