@@ -19,7 +19,7 @@ namespace {
 using testing::AllOf;
 using testing::HasSubstr;
 
-constexpr Instant kAfterwards{seconds(1'797'900'000)};
+constexpr Instant kAfterwards{seconds(1'798'400'000)};
 
 const Plans& shipped() {
   static const Plans plans = load_plans(PLAN_MODULE_ROOT).value();
@@ -181,6 +181,41 @@ TEST_P(ReleasedExclusion, TakesTheExcludedMemberBack) {
 
 INSTANTIATE_TEST_SUITE_P(Position, ReleasedExclusion,
                          testing::Values(Case{"b896a25", 21}, Case{"b896a25", 28}, Case{"b896a25", 35}, Case{"e3c8b93", 3}, Case{"e3c8b93", 9}));
+
+TEST_F(Released, AHealthyClusterOfTheThirdReleaseRestartsNoServer) {
+  open("63d3abb/healthy");
+  find_all();
+  run({0, 1, 2});
+  expect_whole();
+  for (std::size_t i = 0; i < 3; ++i) EXPECT_EQ(galera_.starts(i), 0U);
+}
+
+TEST_F(Released, AMaintenanceLastsUntilTheOperatorEndsIt) {
+  open("63d3abb/one-in-maintenance");
+  find_all();
+  for (int i = 0; i < 3; ++i) run({0, 1, 2});
+  EXPECT_EQ(galera_.component_size(), 2U);
+  EXPECT_EQ(galera_.starts(1), 0U);
+
+  ASSERT_TRUE(orchestrator_->order("maintenance_requests", boost::json::object{{"member", "db2.lab.test"}}).value().ok());
+  for (int i = 0; i < 5 && galera_.component_size() < 3; ++i) run({0, 1, 2});
+  expect_whole();
+  EXPECT_EQ(galera_.restarts() + galera_.starts(0) + galera_.starts(2), 0U);
+}
+
+TEST_F(Released, APlannedStopLastsUntilTheOperatorStartsTheCluster) {
+  open("63d3abb/stopped-by-plan");
+  find_all();
+  const std::int64_t newest = found_[galera_.newest()].seqno;
+  for (int i = 0; i < 3; ++i) run({0, 1, 2});
+  for (std::size_t i = 0; i < 3; ++i) EXPECT_EQ(galera_.starts(i), 0U);
+
+  ASSERT_TRUE(orchestrator_->order("starts", true).value().ok());
+  for (int i = 0; i < 5 && galera_.component_size() < 3; ++i) run({0, 1, 2});
+  EXPECT_EQ(galera_.restarts(), 1U);
+  EXPECT_THAT(trace_.str(), HasSubstr(" mariadbd: bootstraps at " + std::to_string(newest) + "\n"));
+  expect_whole();
+}
 
 }  // namespace
 }  // namespace plan::simulator
