@@ -41,7 +41,10 @@ Lab::Scenario.define 'compare', 'under the workload no difference, then a row th
     note found.join
     wanted = "`app`.`prices` has other rows on #{member(2).certname} ("
     expect found.size == 1 && found[0].start_with?(wanted), "it does not say only: #{wanted}"
+    await_status(/\A\S+ degraded/, /galera rebuild \S+ #{member(2).certname}/)
     member(1).run('mariadb', '-e', 'DROP TABLE app.prices')
+    planned('compare')
+    await_status(/\A\S+ healthy/)
   end
 end
 
