@@ -132,10 +132,13 @@ struct Walk {
     return type == nullptr || type->kind == TypeKind::any || type->kind == TypeKind::variant ? nullptr : type;
   }
 
-  // One mistake makes the type of what follows it unknown.
+  // An unknown name makes the type of what follows it unknown.
   [[nodiscard]] bool has_finding(const syntax::Expr& expr) const {
     return std::ranges::any_of(diagnostics.all(), [&](const diagnostics::Diagnostic& one) {
-      return one.span.source == expr.span.source && one.span.begin >= expr.span.begin && one.span.end <= expr.span.end;
+      const bool is_name =
+          one.code == Code::unknown_member || one.code == Code::unknown_variable || one.code == Code::unknown_function;
+      return is_name && one.span.source == expr.span.source && one.span.begin >= expr.span.begin &&
+             one.span.end <= expr.span.end;
     });
   }
 
