@@ -27,10 +27,12 @@ RSpec.describe 'the examples of released versions' do
 
   # With what the text around an excerpt takes for granted.
   def completed(manifest)
-    profiles = manifest.scan(/profile::\w+/).uniq.map { |name| "class #{name} {}\n" }
+    undefined = manifest.scan(/profile::\w+/).uniq - manifest.scan(/^class (profile::\w+)/).flatten
+    profiles = undefined.map { |name| "class #{name} {}\n" }
     lacks_member = manifest.include?('galera::synced') && !manifest.include?('galera::member')
     member = lacks_member ? "class { 'galera::member': cluster => 'cluster_1' }\n" : ''
-    [*profiles, member, manifest.gsub("'…'", "'#{'0' * 64}'")].join
+    without_hiera = manifest.gsub(/lookup\('[\w:]+'\)/, "'a secret from Hiera, long enough'")
+    [*profiles, member, without_hiera.gsub("'…'", "'#{'0' * 64}'")].join
   end
 
   it 'are there for each release' do

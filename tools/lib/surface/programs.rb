@@ -62,7 +62,7 @@ module Surface
 
     # It has its subcommands in the lines of its usage, and its exit codes in its manual.
     def add_orchestrator
-      help('plan-orchestrator').scan(/^ +plan-orchestrator (?:\[[^\]]*\] )*([a-z]+)(.*)$/) do |name, rest|
+      help('plan-orchestrator').scan(/^ +plan-orchestrator (?:\[[^\]]*\] )*([a-z][a-z-]*)(.*)$/) do |name, rest|
         command = "command plan-orchestrator #{name}"
         @listing.add(command)
         rest.scan(/\[(--[\w-]+)( \w+)?\]/) do |flag, value|
