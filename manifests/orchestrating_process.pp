@@ -20,10 +20,10 @@
 # @param process
 #   The reference that identifies the process and never changes. A define uses its own, such as `Shop::Site[shop_1]`.
 define galera::orchestrating_process (
-  Pattern[/\A[a-z]\w*(::[a-z]\w*)*\z/]                       $plan,
-  Enum['present', 'absent']                                  $ensure     = 'present',
-  Hash[Pattern[/\A[a-z_]\w*\z/, /\A\w+::\w+\z/], Any, 0, 64] $parameters = {},
-  String[1]                                                  $process    = "Galera::Orchestrating_process[${title}]",
+  Pattern[/\A[a-z]\w*(::[a-z]\w*)*\z/] $plan,
+  Enum['present', 'absent']            $ensure  = 'present',
+  String[1]                            $process = "Galera::Orchestrating_process[${title}]",
+  Hash[Variant[Pattern[/\A[a-z_]\w*\z/], Pattern[/\A\w+::\w+\z/]], Any, 0, 64] $parameters = {},
 ) {
   unless $title =~ Galera::Cluster_title {
     fail("${process}: the title '${title}' is not a valid cluster name: use at most 32 letters, digits and _ . -")
