@@ -12,6 +12,8 @@ module Lab
     # The watchers have this long before the operator first reads the status, and between two readings.
     FIRST_READING = 30
     NEXT_READING = 15
+    # Only an operator can end these, so the first reading comes sooner.
+    ATTENDED = %i[maintenance tied_vote].freeze
     # The operator gives up when the status has had no advice for this long.
     WITHOUT_ADVICE = 150
     SEEN_EVERY = 0.5
@@ -115,7 +117,7 @@ module Lab
     # Returns what `seconds` is.
     def follow_advice
       from = advised_at = Shell.now
-      reading = from + (@outage.circumstance == :tied_vote ? NEXT_READING : FIRST_READING)
+      reading = from + (ATTENDED.include?(@outage.circumstance) ? NEXT_READING : FIRST_READING)
       until Shell.now > [from + WHOLE_SECONDS, advised_at + WITHOUT_ADVICE].min
         sleep SEEN_EVERY until (whole = @outage.setup.whole?) || Shell.now > reading
         seconds = Shell.now - from

@@ -20,7 +20,7 @@ module Lab
       names = Settings.member_names(2 * MEMBERS)
       cluster.up(count: names.length, release: Release.find)
       FileUtils.touch(cluster.spoilt_file)
-      cluster.renew(names, instead_of: cluster.members)
+      cluster.renew(names, instead_of: cluster.members, installed: true)
       cluster.server.environment.write({ 'cluster_size' => MEMBERS }.merge(values))
       Shell.step('server: orchestrator as new') { cluster.server.forget_cluster }
       @hand, @agents = cluster.members.each_slice(MEMBERS).to_a
