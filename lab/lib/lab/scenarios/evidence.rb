@@ -132,7 +132,6 @@ module Lab
     begin
       server.machine.run('systemctl', 'stop', 'plan-orchestrator.socket', 'plan-orchestrator')
       await_local_status(member(1), Scenario::UNKNOWN, 'Primary/Synced')
-      member(2).sync
       cluster.members.each(&:shut_down) # after a power cut of all, Galera would recover by itself
       boot(*cluster.members)
       await_local_status(member(1), Scenario::NOT_HEALTHY, 'this member is', 'emergency_start')
