@@ -7,7 +7,7 @@ target :lib do
   library 'digest', 'etc', 'fileutils', 'json', 'open3', 'securerandom', 'shellwords', 'socket', 'tempfile', 'time',
           'timeout', 'tmpdir', 'uri'
   configure_code_diagnostics(Steep::Diagnostic::Ruby.default) do |levels|
-    levels[Steep::Diagnostic::Ruby::MethodDefinitionMissing] = :error
+    levels[Steep::Diagnostic::Ruby::MethodDefinitionMissing] = nil # it does not see attr_reader
     levels[Steep::Diagnostic::Ruby::UnannotatedEmptyCollection] = nil
   end
 end

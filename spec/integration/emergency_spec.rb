@@ -156,7 +156,7 @@ RSpec.describe 'puppet galera emergency_start and emergency_join' do
 
     it 'replaces newer data only when that is accepted, and then counts the member as present' do
       others_answer(:somebody)
-      copies = instance_double(PuppetX::Galera::KeptCopies, make: '/copy', paths: [])
+      copies = instance_double(PuppetX::Galera::KeptCopies, check: nil, make: '/copy', paths: [])
       allow(PuppetX::Galera::KeptCopies).to receive(:new).and_return(copies)
       allow(PuppetX::Galera::Components).to receive(:new).and_return(PuppetX::Galera::Components.new("#{directory}/c"))
       expect(galera(:emergency_join, line)).to include('health' => 'blocked', 'to_do_it' => /--accept data:db1/)

@@ -14,6 +14,7 @@ order = { 'account' => 'galera_sst_1', 'version' => 1, 'readers' => ['a certific
 state = { 'certificate' => 'a certificate', 'account' => nil, 'accepted' => nil, 'synced' => true }
 component = { 'state_uuid' => 'u', 'from' => 3, 'to' => 9, 'since' => 1, 'members' => ['db1'] }
 start = { 'id' => 'emergency-1', 'number' => 1, 'seqno' => 7, 'present' => ['db1'], 'absent' => [] }
+clearance = { 'announced' => {}, 'obstacles' => {}, 'cancelled' => {}, 'trial' => 'db1' }
 hidden = Puppet::Pops::Types::PSensitiveType::Sensitive
 rule = { 'name' => 'monitoring', 'routes' => '/metrics' }
 
@@ -27,9 +28,11 @@ no_addresses = ['', '10.0.0.1:5567', 'db3:4567', '[fd00::11]:4567', '[fd00::11',
 types = {
   'Absolute_path' => [['/', '/var/lib/mysql'], ['var/lib', '', "/a\n", '/a b', '/$HOME']],
   'Address' => [addresses, no_addresses],
+  'Announcement' => [[{}, { 'read_only' => true, 'events' => ['a.b'] }], [{ 'events' => 'a.b' }, { 'weight' => 0 }]],
   'Authorization_rule' => [[rule, rule.merge('allow' => '*.example.com', 'deny' => ['web1'])],
                            [rule.merge('name' => ''), rule.merge('routes' => []), rule.merge('permit' => 'all')]],
   'Cast' => [[[0, 1]], [[0, 0], [-1, 3], [1]]],
+  'Clearance' => [[clearance], [clearance.merge('obstacles' => { 'db1' => { 'reason' => 'no quorum' } }), {}]],
   'Cluster_title' => [['cluster_1', 'a', 'shop.eu', 'a' * 32], ['', '../x', '.a', 'a b', 'a' * 33]],
   'Component' => [[component], [component.merge('to' => nil), component.merge('members' => 'db1')]],
   'Decision' => [[decision, decision.merge('decision' => 'forget')], [decision.merge('decision' => 'pardon'), {}]],
@@ -53,10 +56,12 @@ types = {
                           { 'mysqld_safe' => { 'replicate-do-db' => %w[a b], 'log-error' => nil, 'nice' => '0' } }],
                          [{ 'mysqld' => 'x' }, { 'mysqld' => { 'a' => "1\n[x]" } }, { "a]\n" => {} },
                           { 'mysqld' => { 'a' => [nil] } }, { 'mysqld' => { '!includedir' => '/etc' } }]],
+  'Pause' => [[{ 'id' => '0.1', 'text' => 'paused by root' }], [{ 'id' => '0.1' }]],
   'Peers' => [['a', ['*.example.com', { 'extensions' => { 'pp_role' => 'db' } }]], ['', [], [{ 'extensions' => {} }]]],
   'Postgresql' => [[{ 'hosts' => ['pg1', '[fd00::5]:5433', '/run/postgresql'], 'sslmode' => 'verify-ca' }],
                    [{}, { 'hosts' => [] }, { 'hosts' => ['a,b'] }, { 'hosts' => ['a'], 'password' => 'x' },
                     { 'hosts' => ['a'], 'sslmode' => 'prefer' }]],
+  'Rebuild' => [[{ 'id' => '0.1' }, { 'id' => '0.1', 'from' => 'db2', 'discard' => true }], [{ 'from' => 'db2' }]],
   'Replication' => [%w[plain both tls], ['none', '']],
   'Report' => [[report, report.merge('replication' => 'tls')], [report.merge('seqno' => 'x'), {}]],
   'Repository' => [['/mnt/backup', 's3://backups', 's3://backups/a/b', 'sftp://u@host/a', 'sftp://u@[::1]:23/~/a'],

@@ -10,13 +10,13 @@ module Lab
       end
     end
 
-    # In the order in which they are taken.
+    # In the order in which they are taken. No outage damages files, and a rebuild would hide a recovery that fails.
     ACTIONS = {
       end_lock: /\bend [a-z ]*session [a-z ]*lock/,
       stop: /'systemctl stop[^']*'/,
       restart: /'systemctl (?:re)?start[^']*'/,
       empty_datadir: /'mariadb-install-db[^']*'/,
-      rebuild: /'puppet galera rebuild (?![^']*--discard)[^']*'/,
+      rebuild: /(?<!if its files are damaged, )'puppet galera rebuild (?![^']*--discard)[^']*'/,
       end_maintenance: /'puppet galera maintenance [^']* off[^']*'/,
       start: /'puppet galera start[^']*'/,
       run_agent: /'puppet agent -t'/,

@@ -20,7 +20,6 @@ module PuppetX
         new('unknown', "cannot run the probe: #{result.complaint.lines.first&.strip}")
       end
 
-      # @dynamic verdict, reason
       attr_reader :verdict, :reason
 
       def initialize(verdict, reason)
