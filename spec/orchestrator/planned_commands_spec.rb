@@ -70,6 +70,30 @@ RSpec.describe 'puppet galera' do
     members.await_health('healthy')
   end
 
+  it 'refuses the bootstrap of a running cluster, also through the API, until the watchers see it stopped' do
+    refusal = /the cluster is running on #{db1}, #{db2}, #{db3}.*systemctl stop mariadb/
+    expect(galera('bootstrap', db1, '--yes')).to match([1, '', refusal])
+    expect { members.request('accepted_losses', db1) }.to raise_error(refusal)
+
+    FakeMembers::NAMES.each { |name| members[name].server = 'failed' }
+    members.await_health('down')
+    expect(members.request('accepted_losses', db1)['answers']).to match([/once all members have stopped/])
+  end
+
+  it 'refuses a second backup until the first has a result, and names the first' do
+    request = { task: 'backup', id: 'first', options: '{}', unavailable: [], silent: [] }
+    report = lambda do |name, state|
+      members[name].status_files = { 'job-backup' => { id: 'first', state: state } }
+      members.await { |now| now['members'].any? { |row| row.dig('jobs', 'backup', 'state') == state } }
+    end
+    members.request('job_requests', request)
+    expect(galera('backup', '--timeout', '0')).to match([1, '', /another backup \(first\) is about to start on #{db1}/])
+    report.call(db2, 'running')
+    expect { members.request('job_requests', request.merge(id: 'second')) }.to raise_error(/is running on #{db2}/)
+    report.call(db1, 'done')
+    expect(members.request('job_requests', request.merge(id: 'second'))).to include('taken' => true)
+  end
+
   it 'refuses a pause that a member of an earlier release would ignore' do
     members.stop
     @daemon.serve(FakeMembers.bundle)

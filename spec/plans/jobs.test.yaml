@@ -99,6 +99,30 @@ tests:
     - resources: { db3: *swaps }
       expect: $right.to == 'db1' and $right.grant.new_history and $restore == undef
 
+  a restore ends the stop of the cluster:
+    - *formed
+    - send: { stop_requests: true }
+    - *restore
+    - resources: { db1: *stops, db2: *stops, db3: *stops }
+      run: [db1, db2, db3, db1, db2]
+      expect: is_swapping()
+    - send: { accepted_losses: db3 }
+      refused: a restore is replacing the data
+    - *two_swapped
+    - resources: { db3: *swaps }
+      expect: $full_stop == undef and $right.to == 'db1'
+
+  a turn does not hold up the restore of a cluster that is down:
+    - *formed
+    - run: db2
+      event: service_refreshed
+      resources: { db2: { Galera_drain: failed } }
+      expect: $turn.of == 'db2'
+    - run: [db1, db3, db2]
+      resources: { db1: &dead { Galera_member: failed, Galera_observe: { data: { <<: *held, seqno: -1, restore: ~ } } }, db2: *dead, db3: *dead }
+    - send: { job_requests: { <<: *job, task: restore } }
+      expect: $restore and $turn.of == 'db2'
+
   a member that cannot swap gives up its data:
     - *formed
     - *restore

@@ -11,7 +11,8 @@ class FakeMember < ScriptedMember
 
   # +agent+: 'disabled' keeps it from running. +server+: 'running', 'held' or 'failed'. +breaks+: its server fails when
   # it is restarted. +sighting+: more fields of its watcher's reports, which keep its agent from running.
-  attr_accessor :agent, :server, :breaks, :sighting
+  # +status_files+: those that its watcher sends, by name.
+  attr_accessor :agent, :server, :breaks, :sighting, :status_files
 
   # +work+: gets [certname, task] for each order that it has done.
   def initialize(daemon, certname, work)
@@ -36,7 +37,8 @@ class FakeMember < ScriptedMember
   def step
     seen = (server == 'running' ? RUNNING : { server: server, sql: 'none' }).merge(agent: agent, **sighting.to_h)
     target = "/plan/v1/processes/#{@certname}/#{ERB::Util.url_encode(RESOURCE)}/watch"
-    body = { protocol: 1, cluster: ReusableDaemon::TITLE, known: '', wait_ms: 0, seen: seen }
+    body = { protocol: 1, cluster: ReusableDaemon::TITLE, known: '', wait_ms: 0, seen: seen,
+             work: status_files.to_h }
     asked = @daemon.parse(@daemon.post(target, body, @certname))['run']
     run_agent if asked && !sighting && agent == 'idle' && server != 'failed'
   end

@@ -208,7 +208,6 @@ Puppet::Face.define(:galera, '0.1.0') do
     when_invoked do |cluster, member, options|
       api = PuppetX::Plan::Operator.at(options[:orchestrator])
       word = PuppetX::Galera::OperatorWord.new(api, cluster, member)
-      word.refuse_while_primary
       command = "puppet galera bootstrap #{cluster} #{member} --yes"
       word.say('accepted_losses', command, done: options.key?(:yes) || options.key?(:accept_data_loss))
     end

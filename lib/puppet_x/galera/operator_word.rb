@@ -28,17 +28,6 @@ module PuppetX
           'waits_for' => told['after']['waiting'].map { |one| one['text'] }, 'to_do_it' => (command unless done) }
       end
 
-      # The plan knows only what agent runs have reported, so it would accept a bootstrap of a cluster that serves.
-      def refuse_while_primary
-        members = with_puppet_errors { @api.overviews(@cluster, 1).first['members'] }
-        primary = members.select { |one| one['watched'] && one['role'] && one['state'].to_s.start_with?('Primary/') }
-        return if primary.empty?
-
-        names = primary.map { |one| Plan::Table.printable(one['certname']) }.join(', ')
-        raise Puppet::Error, "Refused: the cluster is running on #{names}. To start it from the data of one member, " \
-                             "first stop the database server on all members ('systemctl stop mariadb')"
-      end
-
       def self.text(word)
         lines = word['said'] + [word['done'] ? "done, by #{word['by']}" : 'dry run: nothing was changed']
         waits = word['waits_for'].map { |text| "  waits for #{text}" }

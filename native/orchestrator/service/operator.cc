@@ -108,6 +108,7 @@ Result<boost::json::value> Service::State::order(const Order& order, Instant now
   const auto value = values::from_json(order.value, process->program.get());
   if (!value) return Error{"malformed", "value: " + value.error().message, inputs_text(*process->engine)};
   now = advance(now);
+  if (auto refusal = veto(*process, order.input, *value, now)) return *std::move(refusal);
   const std::unique_ptr<engine::Engine> trial = order.dry_run ? process->engine->copy() : nullptr;
   engine::Engine& engine = trial ? *trial : *process->engine;
   boost::json::object before = picture(engine);

@@ -5,6 +5,7 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "engine/code.h"
 #include "orchestrator/service/service_state.h"
 #include "protocol/fields.h"
 #include "values/json.h"
@@ -14,6 +15,7 @@ namespace plan::orchestrator {
 namespace {
 
 constexpr const char* kFunction = "overview";   // of a plan that has one
+constexpr const char* kVeto = "veto_operator_input";
 constexpr std::size_t kMaxSeenFields = 32, kMaxSeenText = 256, kMaxDetailBytes = 64 * 1024;
 constexpr std::size_t kMaxWorkBytes = 128 * 1024;
 constexpr int kMaxDetailDepth = 8, kMaxWorkDepth = 10;
@@ -312,18 +314,31 @@ std::optional<boost::json::value> Service::call(const Watched& watched, bool ove
 
 // ------------------------------------------------------------------------------------------------ what the plan makes of it
 
-Told Service::State::ask_overview(const Process& process, Instant now, std::chrono::milliseconds report_age) const {
-  boost::json::value nothing{{"health", "healthy"}, {"size", nullptr}, {"problems", boost::json::array()},
-                             {"members", boost::json::array()}, {"decisions", boost::json::array()}};
-  if (!process.engine->has_function(kFunction, 1) || process.engine->ended()) return {std::move(nothing)};
+values::Value Service::State::contacts(const Process& process, Instant now, std::chrono::milliseconds report_age) const {
   boost::json::array heard;
   for (const auto* conversation : present_members(process)) {
     heard.push_back(process_value(conversation->row().key));
     heard.push_back(Hearing(*conversation, now, report_age).about());
   }
-  const auto argument = values::from_json(boost::json::object{{"__ptype", "Hash"}, {"__pvalue", std::move(heard)}}, process.program.get());
-  PLAN_ASSERT(argument.ok());
-  const auto answer = process.engine->ask(kFunction, {*argument});
+  const auto all = values::from_json(boost::json::object{{"__ptype", "Hash"}, {"__pvalue", std::move(heard)}}, process.program.get());
+  PLAN_ASSERT(all.ok());
+  return *all;
+}
+
+// A function that fails vetoes nothing: the input may be what ends an outage.
+std::optional<Error> Service::State::veto(const Process& process, std::string_view input, const values::Value& value, Instant now) const {
+  if (!process.engine->has_function(kVeto, 3) || process.engine->ended()) return std::nullopt;
+  const auto answer = process.engine->ask(kVeto, {values::Value::string(engine::without_module(input)), value, contacts(process, now, kReportAge)});
+  if (!answer) log(LogLevel::error, process.declaration.title + ": the plan cannot check an operator input: " + answer.error().message);
+  if (!answer || !answer->is(values::Kind::string)) return std::nullopt;
+  return Error{"refused", values::to_string(*answer)};
+}
+
+Told Service::State::ask_overview(const Process& process, Instant now, std::chrono::milliseconds report_age) const {
+  boost::json::value nothing{{"health", "healthy"}, {"size", nullptr}, {"problems", boost::json::array()},
+                             {"members", boost::json::array()}, {"decisions", boost::json::array()}};
+  if (!process.engine->has_function(kFunction, 1) || process.engine->ended()) return {std::move(nothing)};
+  const auto answer = process.engine->ask(kFunction, {contacts(process, now, report_age)});
   std::string problem;
   if (answer) {
     boost::json::value told = values::to_json(*answer);
