@@ -33,7 +33,7 @@ Metrics/BlockLength:
     - 'lib/puppet/provider/**/*.rb'
     - 'lib/puppet/functions/**/*.rb'
     - 'lib/puppet/face/*.rb'
-    - 'lib/puppet_x/galera/actions/*.rb'
+    - 'lib/puppet_x/galera/cli/actions/*.rb'
     - 'native/tests/**/*_spec.rb'
     - 'spec/**/*.rb'
 

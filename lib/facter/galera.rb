@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../puppet_x/galera/member_fact'
+require_relative '../puppet_x/galera/member/member_fact'
 
 Facter.add(:galera) do
   confine kernel: 'Linux'

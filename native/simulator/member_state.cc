@@ -50,7 +50,7 @@ void add_status(const MemberState& member, HashBuilder& data) {
 
 }  // namespace
 
-// Mirrors lib/puppet_x/galera/observation.rb.
+// Mirrors lib/puppet_x/galera/member/observation.rb.
 Value observation(const MemberState& member, std::string_view run) {
   const bool stopped = member.phase == Phase::stopped;
   const bool answers = !stopped && member.phase != Phase::starting;
@@ -95,7 +95,7 @@ Value start_result(const MemberState& member, std::string_view grant, bool start
   return data.build();
 }
 
-// Mirrors lib/puppet_x/galera/stop_obstacle.rb.
+// Mirrors lib/puppet_x/galera/drain/stop_obstacle.rb.
 std::string stop_obstacle(const MemberState& member, std::size_t members) {
   if (member.phase == Phase::donor || member.receives_transfer) return "a state transfer is under way";
   if (member.phase != Phase::synced || member.cluster_size >= members) return {};

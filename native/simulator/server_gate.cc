@@ -28,7 +28,7 @@ void Servers::allow_replacement(std::size_t i, bool discard) {
   one.may_discard = one.may_discard || discard;
 }
 
-// These two mirror lib/puppet_x/galera/gate/clearance.rb.
+// These two mirror lib/puppet_x/galera/member/clearance.rb.
 bool Servers::gate_refuses(std::size_t i, bool full_transfer, const Gate& gate) const {
   const Server& one = all_.at(i);
   const bool needed = full_transfer || one.verdict != Server::Verdict::none;

@@ -29,7 +29,7 @@ struct Reply {
 [[nodiscard]] std::string watch_path(const values::ProcessIdentity& process);
 [[nodiscard]] std::string write_call(const std::string& cluster, const std::string& known, std::chrono::milliseconds wait,
                                      const Seen& seen);
-// For `puppet galera status` on this member (lib/puppet_x/galera/local_status.rb).
+// For `puppet galera status` on this member (lib/puppet_x/galera/cli/local_status.rb).
 [[nodiscard]] std::string write_local_status(const std::string& cluster, const std::string& health, const Seen& seen);
 [[nodiscard]] Result<Reply> read_reply(std::string_view body);
 

@@ -59,7 +59,7 @@ constexpr std::array kSession{"SET SESSION wsrep_sync_wait = 0, autocommit = 1",
                               "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED"};
 constexpr unsigned kTooManyConnections = 1040;
 constexpr std::string_view kNoUuid = "00000000-0000-0000-0000-000000000000";
-// The server answers and rejects the account, as in lib/puppet_x/galera/client.rb.
+// The server answers and rejects the account, as in lib/puppet_x/galera/mariadb/client.rb.
 constexpr std::array<unsigned, 12> kDenied{1045, 1130, 1131, 1251, 1275, 1524, 1698, 1820, 1862, 2059, 4150, 4151};
 
 struct Close {

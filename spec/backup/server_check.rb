@@ -5,7 +5,7 @@ $LOAD_PATH.unshift(File.expand_path('../../lib', __dir__))
 require 'puppet'
 require 'timeout'
 require 'puppet_x/galera/backup/declaration'
-require 'puppet_x/galera/backup/listing'
+require 'puppet_x/galera/cli/backup_listing'
 require 'puppet_x/galera/backup/requested_run'
 require 'puppet_x/galera/restore/staging'
 require 'puppet_x/galera/backup/target'

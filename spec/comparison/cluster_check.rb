@@ -3,7 +3,7 @@
 # Run by tools/test-comparison.
 require 'puppet'
 require 'securerandom'
-require_relative '../../lib/puppet_x/galera/comparison'
+require_relative '../../lib/puppet_x/galera/comparison/comparison'
 require_relative 'private_cluster'
 
 RSpec.describe PuppetX::Galera::Comparison do

@@ -3,7 +3,7 @@
 require 'fileutils'
 require 'timeout'
 require 'tmpdir'
-require_relative '../../lib/puppet_x/galera/server'
+require_relative '../../lib/puppet_x/galera/mariadb/server'
 
 # Three Galera servers on the loopback interface. db2 writes a binary log.
 class PrivateCluster

@@ -11,7 +11,7 @@ RSpec.describe 'galera::require_release' do
 
   # The module as it is checked out, with nothing built in it.
   before do
-    parts = Dir.glob('{*,files/*,lib/{facter,puppet},lib/puppet_x/{plan,galera/*.rb}}', base: PlanHelper::MODULE_ROOT)
+    parts = Dir.glob('{*,files/*,lib/{facter,puppet},lib/puppet_x/{plan,galera/[^n]*}}', base: PlanHelper::MODULE_ROOT)
     parts -= %w[files files/bin lib]
     parts.each { |part| link(File.join(PlanHelper::MODULE_ROOT, part), part) }
     allow(PuppetX::Plan::Checker).to receive(:check)

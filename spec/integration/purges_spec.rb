@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../support/plan_helper'
-require 'puppet_x/galera/member_state'
+require 'puppet_x/galera/member/member_state'
 
 # What a member needs besides the resources of its catalog, against each way in which Puppet removes unmanaged things.
 RSpec.describe 'a catalog that purges' do

@@ -2,7 +2,7 @@
 
 require_relative '../support/fake_members'
 require_relative '../support/operator_host'
-require_relative '../../lib/puppet_x/galera/store_copies'
+require_relative '../../lib/puppet_x/galera/cli/store_copies'
 
 RSpec.describe 'puppet galera copy_store' do
   let(:daemon) { ReusableDaemon.new.serve(FakeMembers.bundle) }

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'puppet'
-require_relative '../../lib/puppet_x/galera/cluster_status'
+require_relative '../../lib/puppet_x/galera/cli/cluster_status'
 require_relative '../../lib/puppet_x/plan/bundler'
 require_relative '../support/scripted_member'
 

@@ -2,8 +2,8 @@
 
 # Run by tools/test-probe.
 require 'socket'
-require_relative '../../lib/puppet_x/galera/client_probe'
-require_relative '../../lib/puppet_x/galera/user_data'
+require_relative '../../lib/puppet_x/galera/mariadb/client_probe'
+require_relative '../../lib/puppet_x/galera/mariadb/user_data'
 require_relative '../support/galera_server'
 
 RSpec.describe PuppetX::Galera::ClientProbe do

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require 'puppet_x/galera/server'
+require 'puppet_x/galera/mariadb/server'
 
 # A fake of mariadbd for galera_settings: its help, computed from real option files, and its global variables. Formats
 # and messages are those of MariaDB 10.11 and 11.8. The lab's scenario `settings` uses the real server.

@@ -6,9 +6,10 @@ require 'tmpdir'
 
 # The check of the layers' order, on a tree of two layers.
 RSpec.describe 'tools/check-layers' do
-  let(:root) { Dir.mktmpdir }
+  let(:project) { Dir.mktmpdir }
+  let(:root) { "#{project}/native" }
 
-  after { FileUtils.rm_rf(root) }
+  after { FileUtils.rm_rf(project) }
 
   def file(path, text)
     FileUtils.mkdir_p(File.dirname("#{root}/#{path}"))
@@ -42,6 +43,15 @@ RSpec.describe 'tools/check-layers' do
     file 'base/base.cc', "\n#include \"values/value.h\"\n"
     expect(check.first.first)
       .to eq 'native/base/base.cc:2: includes from values, which base does not link with'
+  end
+
+  it 'finds a Ruby file that lies loose, and one that requires a higher layer or a neighbour' do
+    file '../lib/puppet_x/galera/loose.rb', ''
+    file '../lib/puppet_x/galera/system/disk.rb', "require_relative 'command'\nrequire_relative '../backup/error'\n"
+    file '../lib/puppet_x/galera/drain/hook.rb', "require 'puppet_x/plan/table'\n  require 'puppet_x/galera/tuning/a'\n"
+    expect(check).to match [[%r{drain/hook.rb:2: requires galera/tuning/a, which is not below galera/drain},
+                             /loose.rb: is in no layer/, %r{system/disk.rb:2: requires galera/backup/error},
+                             'layers: 5 files of 4 layers, 3 offences'], false]
   end
 
   it 'finds what a layer may not use' do

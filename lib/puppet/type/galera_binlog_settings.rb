@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../puppet_x/galera/parameters'
+require_relative '../../puppet_x/galera/system/parameters'
 
 Puppet::Type.newtype(:galera_binlog_settings) do
   @doc = <<~DOC

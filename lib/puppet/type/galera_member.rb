@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
 require 'puppet/parameter/boolean'
-require_relative '../../puppet_x/galera/parameters'
-require_relative '../../puppet_x/galera/type_mixins'
+require_relative '../../puppet_x/galera/system/parameters'
+require_relative '../../puppet_x/galera/resources/type_mixins'
 
 Puppet::Type.newtype(:galera_member) do
   @doc = <<~DOC
@@ -39,7 +39,7 @@ Puppet::Type.newtype(:galera_member) do
 
   # Whether a plan may have acted with it here, when nothing else is known any more. +parameters+: those of the plan.
   def self.plan_acted?(parameters)
-    require_relative '../../puppet_x/galera/membership'
+    require_relative '../../puppet_x/galera/member/membership'
     PuppetX::Galera::Membership.traces?(*parameters.values_at('datadir').compact)
   end
 
@@ -51,7 +51,7 @@ Puppet::Type.newtype(:galera_member) do
 
   # What no purge may remove (PuppetX::Plan::Needs). +parameters+: those of the plan, or of such a resource.
   def self.plan_needs(parameters)
-    require_relative '../../puppet_x/galera/member_needs'
+    require_relative '../../puppet_x/galera/member/member_needs'
     PuppetX::Galera::MemberNeeds.of(parameters)
   end
 

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../puppet_x/galera/type_mixins'
+require_relative '../../puppet_x/galera/resources/type_mixins'
 
 Puppet::Type.newtype(:galera_refusal) do
   @doc = <<~DOC

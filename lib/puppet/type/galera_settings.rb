@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
 require 'puppet/parameter/boolean'
-require_relative '../../puppet_x/galera/parameters'
-require_relative '../../puppet_x/galera/type_mixins'
+require_relative '../../puppet_x/galera/system/parameters'
+require_relative '../../puppet_x/galera/resources/type_mixins'
 
 Puppet::Type.newtype(:galera_settings) do
   @doc = <<~DOC

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../../puppet_x/galera/parameters'
-require_relative '../../puppet_x/galera/type_mixins'
+require_relative '../../puppet_x/galera/system/parameters'
+require_relative '../../puppet_x/galera/resources/type_mixins'
 
 Puppet::Type.newtype(:galera_upgrade) do
   @doc = <<~DOC

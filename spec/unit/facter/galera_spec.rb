@@ -3,7 +3,7 @@
 require 'spec_helper'
 require 'facter'
 require 'tmpdir'
-require 'puppet_x/galera/member_fact'
+require 'puppet_x/galera/member/member_fact'
 
 RSpec.describe 'The fact galera' do
   let(:datadir) { Dir.mktmpdir }

@@ -2,11 +2,11 @@
 
 require 'spec_helper'
 require 'open3'
-require 'puppet_x/galera/gate/clearance'
-require 'puppet_x/galera/gate/local_tables'
-require 'puppet_x/galera/gate/verdict'
-require 'puppet_x/galera/server'
-require 'puppet_x/galera/unit'
+require 'puppet_x/galera/member/clearance'
+require 'puppet_x/galera/member/local_tables'
+require 'puppet_x/galera/member/verdict'
+require 'puppet_x/galera/mariadb/server'
+require 'puppet_x/galera/mariadb/unit'
 
 # Both halves of the gate on the same directories: the script that refuses a start, and the agent that clears the data.
 RSpec.describe 'guard-datadir' do

@@ -3,7 +3,7 @@
 require 'fileutils'
 require 'open3'
 require 'tmpdir'
-require 'puppet_x/galera/member_state'
+require 'puppet_x/galera/member/member_state'
 require_relative '../../support/system_table_files'
 
 # The real program, with a directory of its own and stand-ins for what it calls.

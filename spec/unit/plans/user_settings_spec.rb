@@ -4,7 +4,7 @@ require 'English'
 require 'json'
 require 'open3'
 require 'tmpdir'
-require 'puppet_x/galera/sst_method'
+require 'puppet_x/galera/transfer/sst_method'
 
 # What galera::host makes of `override_options`, as the real engine computes it. What MariaDB reads of it is asked of
 # MariaDB's own program my_print_defaults (package mariadb-client-core).

@@ -2,9 +2,9 @@
 
 require 'spec_helper'
 require 'puppet'
-require 'puppet_x/galera/member_state'
+require 'puppet_x/galera/member/member_state'
 require 'puppet_x/galera/snapshot/installation'
-require 'puppet_x/galera/unit'
+require 'puppet_x/galera/mariadb/unit'
 
 RSpec.describe 'The type db_snapshot_leftover' do
   let(:directory) { Dir.mktmpdir }

@@ -101,7 +101,7 @@ module Surface
 
     # Of a member whose server runs.
     def member_fact
-      require 'puppet_x/galera/member_fact'
+      require 'puppet_x/galera/member/member_fact'
       status = PuppetX::Galera::Server::Status.new(
         cluster_status: 'Primary', local_state: 'Synced', cluster_size: 3, cluster_name: 'c', provider_version: '4',
         state_uuid: '6b5ee0d5-0d1c-11ef-8a3e-7a3a6c1b0c1d', seqno: 1

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/shared_resources'
+require_relative '../../../puppet_x/galera/resources/shared_resources'
 
 # Declares a resource unless the site declares it, too, before or after this call. References with this title then find
 # the site's resource. The compilation fails if its `ensure` contradicts the one given here.

@@ -1,12 +1,12 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/member_state'
-require_relative '../../../puppet_x/galera/next_datadir'
-require_relative '../../../puppet_x/galera/server'
+require_relative '../../../puppet_x/galera/member/member_state'
+require_relative '../../../puppet_x/galera/member/next_datadir'
+require_relative '../../../puppet_x/galera/mariadb/server'
 require_relative '../../../puppet_x/galera/snapshot/format'
 require_relative '../../../puppet_x/galera/snapshot/installation'
 require_relative '../../../puppet_x/galera/snapshot/source'
-require_relative '../../../puppet_x/galera/unit'
+require_relative '../../../puppet_x/galera/mariadb/unit'
 
 Puppet::Type.type(:db_snapshot_install).provide(:mariadb) do
   desc 'MariaDB run by systemd, on Linux.'

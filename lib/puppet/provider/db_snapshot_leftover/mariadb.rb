@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/member_state'
+require_relative '../../../puppet_x/galera/member/member_state'
 
 Puppet::Type.type(:db_snapshot_leftover).provide(:mariadb) do
   desc 'MariaDB run by systemd, on Linux.'
@@ -11,7 +11,7 @@ Puppet::Type.type(:db_snapshot_leftover).provide(:mariadb) do
     return false if begun.nil? || resource.awaited_datadirs.include?(begun['datadir'])
 
     require_relative '../../../puppet_x/galera/snapshot/installation'
-    require_relative '../../../puppet_x/galera/unit'
+    require_relative '../../../puppet_x/galera/mariadb/unit'
     look = PuppetX::Galera::Unit.new(resource[:service]).look
     return false if look.running? || look.given_up
 

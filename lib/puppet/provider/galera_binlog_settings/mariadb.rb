@@ -2,8 +2,8 @@
 
 require 'fileutils'
 require_relative '../../../puppet_x/galera/backup/logs/settings'
-require_relative '../../../puppet_x/galera/durable'
-require_relative '../../../puppet_x/galera/server'
+require_relative '../../../puppet_x/galera/system/durable'
+require_relative '../../../puppet_x/galera/mariadb/server'
 require_relative '../../../puppet_x/galera/snapshot/data_settings'
 
 Puppet::Type.type(:galera_binlog_settings).provide(:mariadb) do

@@ -1,12 +1,12 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/first_start'
-require_relative '../../../puppet_x/galera/machine'
-require_relative '../../../puppet_x/galera/outside'
-require_relative '../../../puppet_x/galera/reach'
+require_relative '../../../puppet_x/galera/member/first_start'
+require_relative '../../../puppet_x/galera/resources/machine'
+require_relative '../../../puppet_x/galera/member/outside'
+require_relative '../../../puppet_x/galera/system/reach'
 require_relative '../../../puppet_x/plan/run_id'
 require_relative '../../../puppet_x/galera/snapshot/beginning'
-require_relative '../../../puppet_x/galera/start_watch'
+require_relative '../../../puppet_x/galera/member/start_watch'
 
 Puppet::Type.type(:galera_bootstrap).provide(:mariadb) do
   include PuppetX::Galera::Machine

@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/command'
-require_relative '../../../puppet_x/galera/member_certificate'
-require_relative '../../../puppet_x/galera/server'
+require_relative '../../../puppet_x/galera/system/command'
+require_relative '../../../puppet_x/galera/transfer/member_certificate'
+require_relative '../../../puppet_x/galera/mariadb/server'
 
 Puppet::Type.type(:galera_certificate).provide(:mariadb) do
   desc 'MariaDB on Linux; the certificate of the node is that of Puppet.'

@@ -2,8 +2,8 @@
 
 require_relative '../../../puppet_x/galera/drain/handover'
 require_relative '../../../puppet_x/galera/drain/hook'
-require_relative '../../../puppet_x/galera/drain/marker'
-require_relative '../../../puppet_x/galera/planned_act'
+require_relative '../../../puppet_x/galera/member/marker'
+require_relative '../../../puppet_x/galera/resources/planned_act'
 
 Puppet::Type.type(:galera_drain).provide(:mariadb) do
   include PuppetX::Galera::PlannedAct

@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/background/job_record'
-require_relative '../../../puppet_x/galera/machine'
-require_relative '../../../puppet_x/galera/restore/workspace'
+require_relative '../../../puppet_x/galera/member/job_record'
+require_relative '../../../puppet_x/galera/resources/machine'
+require_relative '../../../puppet_x/galera/member/workspace'
 
 Puppet::Type.type(:galera_job).provide(:mariadb) do
   include PuppetX::Galera::Machine

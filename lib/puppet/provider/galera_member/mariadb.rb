@@ -1,13 +1,13 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/background/status_file'
-require_relative '../../../puppet_x/galera/gate/clearance'
-require_relative '../../../puppet_x/galera/machine'
-require_relative '../../../puppet_x/galera/outside'
-require_relative '../../../puppet_x/galera/reach'
+require_relative '../../../puppet_x/galera/member/status_file'
+require_relative '../../../puppet_x/galera/member/clearance'
+require_relative '../../../puppet_x/galera/resources/machine'
+require_relative '../../../puppet_x/galera/member/outside'
+require_relative '../../../puppet_x/galera/system/reach'
 require_relative '../../../puppet_x/galera/snapshot/beginning'
-require_relative '../../../puppet_x/galera/sst_method'
-require_relative '../../../puppet_x/galera/start_watch'
+require_relative '../../../puppet_x/galera/transfer/sst_method'
+require_relative '../../../puppet_x/galera/member/start_watch'
 
 Puppet::Type.type(:galera_member).provide(:mariadb) do
   include PuppetX::Galera::Machine

@@ -1,17 +1,17 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/binlog_sync'
-require_relative '../../../puppet_x/galera/duties'
+require_relative '../../../puppet_x/galera/tuning/binlog_sync'
+require_relative '../../../puppet_x/galera/mariadb/duties'
 require_relative '../../../puppet_x/galera/emergency/record'
-require_relative '../../../puppet_x/galera/gate/local_tables'
-require_relative '../../../puppet_x/galera/machine'
-require_relative '../../../puppet_x/galera/next_datadir'
-require_relative '../../../puppet_x/galera/peer_probe'
-require_relative '../../../puppet_x/galera/places'
-require_relative '../../../puppet_x/galera/reach'
+require_relative '../../../puppet_x/galera/member/local_tables'
+require_relative '../../../puppet_x/galera/resources/machine'
+require_relative '../../../puppet_x/galera/member/next_datadir'
+require_relative '../../../puppet_x/galera/member/peer_probe'
+require_relative '../../../puppet_x/galera/member/places'
+require_relative '../../../puppet_x/galera/system/reach'
 require_relative '../../../puppet_x/galera/restore/swap'
-require_relative '../../../puppet_x/galera/running_settings'
-require_relative '../../../puppet_x/galera/start_watch'
+require_relative '../../../puppet_x/galera/tuning/running_settings'
+require_relative '../../../puppet_x/galera/member/start_watch'
 require_relative '../../../puppet_x/plan/run_id'
 
 Puppet::Type.type(:galera_observe).provide(:mariadb) do

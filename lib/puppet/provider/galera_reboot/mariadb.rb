@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/planned_act'
+require_relative '../../../puppet_x/galera/resources/planned_act'
 
 Puppet::Type.type(:galera_reboot).provide(:mariadb) do
   include PuppetX::Galera::PlannedAct

@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/duties'
-require_relative '../../../puppet_x/galera/machine'
-require_relative '../../../puppet_x/galera/places'
+require_relative '../../../puppet_x/galera/mariadb/duties'
+require_relative '../../../puppet_x/galera/resources/machine'
+require_relative '../../../puppet_x/galera/member/places'
 require_relative '../../../puppet_x/galera/tuning/change'
 require_relative '../../../puppet_x/galera/tuning/complaints'
 require_relative '../../../puppet_x/galera/tuning/draft'

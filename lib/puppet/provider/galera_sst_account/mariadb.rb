@@ -1,9 +1,9 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/node_certificate'
-require_relative '../../../puppet_x/galera/sealed'
-require_relative '../../../puppet_x/galera/server'
-require_relative '../../../puppet_x/galera/sst_account'
+require_relative '../../../puppet_x/galera/system/node_certificate'
+require_relative '../../../puppet_x/galera/transfer/sealed'
+require_relative '../../../puppet_x/galera/mariadb/server'
+require_relative '../../../puppet_x/galera/transfer/sst_account'
 
 Puppet::Type.type(:galera_sst_account).provide(:mariadb) do
   desc 'MariaDB on Linux, accessed as root.'

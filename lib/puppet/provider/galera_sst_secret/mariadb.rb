@@ -1,9 +1,9 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/sealed'
-require_relative '../../../puppet_x/galera/server'
-require_relative '../../../puppet_x/galera/sst_account'
-require_relative '../../../puppet_x/galera/sst_method'
+require_relative '../../../puppet_x/galera/transfer/sealed'
+require_relative '../../../puppet_x/galera/mariadb/server'
+require_relative '../../../puppet_x/galera/transfer/sst_account'
+require_relative '../../../puppet_x/galera/transfer/sst_method'
 
 Puppet::Type.type(:galera_sst_secret).provide(:mariadb) do
   desc 'MariaDB on Linux; the private key of the node is that of Puppet.'

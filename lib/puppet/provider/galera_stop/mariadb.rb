@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/planned_act'
-require_relative '../../../puppet_x/galera/write_pause'
+require_relative '../../../puppet_x/galera/resources/planned_act'
+require_relative '../../../puppet_x/galera/drain/write_pause'
 
 Puppet::Type.type(:galera_stop).provide(:mariadb) do
   include PuppetX::Galera::PlannedAct

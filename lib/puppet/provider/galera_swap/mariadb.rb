@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/machine'
+require_relative '../../../puppet_x/galera/resources/machine'
 require_relative '../../../puppet_x/galera/restore/swap'
 
 Puppet::Type.type(:galera_swap).provide(:mariadb) do

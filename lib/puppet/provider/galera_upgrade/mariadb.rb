@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/machine'
-require_relative '../../../puppet_x/galera/table_upgrade'
+require_relative '../../../puppet_x/galera/resources/machine'
+require_relative '../../../puppet_x/galera/upgrade/table_upgrade'
 
 Puppet::Type.type(:galera_upgrade).provide(:mariadb) do
   include PuppetX::Galera::Machine

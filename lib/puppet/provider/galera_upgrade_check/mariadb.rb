@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/machine'
-require_relative '../../../puppet_x/galera/upgrade_check'
+require_relative '../../../puppet_x/galera/resources/machine'
+require_relative '../../../puppet_x/galera/upgrade/upgrade_check'
 
 Puppet::Type.type(:galera_upgrade_check).provide(:mariadb) do
   include PuppetX::Galera::Machine

@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
-require_relative '../member_state'
-require_relative '../observation'
-require_relative 'job_record'
+require_relative '../member/member_state'
+require_relative '../member/observation'
+require_relative '../member/job_record'
 
 module PuppetX
   module Galera

@@ -5,10 +5,10 @@ require_relative '../backup/config'
 require_relative '../backup/repository'
 require_relative '../backup/requested_run'
 require_relative '../backup/target'
-require_relative '../comparison'
+require_relative '../comparison/comparison'
 require_relative '../comparison/findings'
 require_relative '../restore/staging'
-require_relative '../server'
+require_relative '../mariadb/server'
 
 module PuppetX
   module Galera

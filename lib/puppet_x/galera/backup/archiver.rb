@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'io/wait'
-require_relative '../command'
+require_relative '../system/command'
 require_relative 'config'
 require_relative 'logs/collector'
 require_relative 'logs/report'

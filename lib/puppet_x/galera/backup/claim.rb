@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'securerandom'
-require_relative '../command'
+require_relative '../system/command'
 require_relative 'tables'
 
 module PuppetX

@@ -2,10 +2,10 @@
 
 require 'json'
 require_relative '../../plan/stored_state'
-require_relative '../data_marks'
-require_relative '../drain/marker'
-require_relative '../member_state'
-require_relative '../outside'
+require_relative '../member/data_marks'
+require_relative '../member/marker'
+require_relative '../member/member_state'
+require_relative '../member/outside'
 require_relative 'error'
 
 module PuppetX

@@ -1,19 +1,12 @@
 # frozen_string_literal: true
 
+require_relative '../system/advised_error'
+
 module PuppetX
   module Galera
     # Backups, their repository, and restores from it.
     module Backup
-      # A failure with its cause, and if possible the way out.
-      class Error < Puppet::Error
-        attr_reader :text, :advice
-
-        def initialize(text, advice = nil)
-          @text = text
-          @advice = advice
-          super([text, advice].compact.join('; '))
-        end
-      end
+      Error = AdvisedError
 
       # What is in the repository is not what was written, or is unusable. Trying again does not help.
       class Damaged < Error; end

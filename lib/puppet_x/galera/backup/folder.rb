@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
 require 'pathname'
-require_relative '../command'
-require_relative 'disk'
+require_relative '../system/command'
+require_relative '../system/disk'
 require_relative 'storage'
 
 module PuppetX

@@ -2,7 +2,7 @@
 
 require 'json'
 require 'time'
-require_relative '../release'
+require_relative '../mariadb/release'
 require_relative 'error'
 
 module PuppetX

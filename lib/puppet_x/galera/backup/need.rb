@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../background/status_file'
-require_relative '../release'
+require_relative '../member/status_file'
+require_relative '../mariadb/release'
 require_relative 'expiry'
 require_relative 'schedule'
 

@@ -1,9 +1,9 @@
 # frozen_string_literal: true
 
 require 'fileutils'
-require_relative '../command'
-require_relative '../snapshot/private_server'
-require_relative '../snapshot/private_session'
+require_relative '../system/command'
+require_relative '../mariadb/private_server'
+require_relative '../mariadb/private_session'
 require_relative 'archive'
 require_relative 'logs/replay'
 require_relative 'unpacking'

@@ -3,9 +3,9 @@
 require 'fileutils'
 require 'shellwords'
 require_relative '../../plan/noop_actions'
-require_relative '../durable'
-require_relative '../server'
-require_relative '../snapshot/server_unit'
+require_relative '../system/durable'
+require_relative '../mariadb/server'
+require_relative '../mariadb/server_unit'
 require_relative 'preparation'
 require_relative 'target'
 

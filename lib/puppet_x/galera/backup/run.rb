@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../server'
+require_relative '../mariadb/server'
 require_relative 'archive'
 require_relative 'claim'
 require_relative 'config'

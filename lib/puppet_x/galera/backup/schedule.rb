@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'time'
-require_relative '../command'
+require_relative '../system/command'
 require_relative 'error'
 
 module PuppetX

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../drain/sessions'
+require_relative '../mariadb/sessions'
 require_relative 'need'
 require_relative 'run'
 

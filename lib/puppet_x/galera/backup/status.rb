@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
 require 'fileutils'
-require_relative '../background/status_file'
-require_relative '../command'
+require_relative '../member/status_file'
+require_relative '../system/command'
 require_relative 'error'
 
 module PuppetX

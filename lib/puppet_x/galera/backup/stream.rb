@@ -2,7 +2,7 @@
 
 require 'openssl'
 require 'tempfile'
-require_relative '../command'
+require_relative '../system/command'
 require_relative 'error'
 
 module PuppetX

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../client_words'
+require_relative '../system/client_words'
 require_relative 'error'
 
 module PuppetX

@@ -1,12 +1,12 @@
 # frozen_string_literal: true
 
 require 'fileutils'
-require_relative '../account'
-require_relative '../command'
-require_relative '../installed_version'
-require_relative '../server_command'
-require_relative 'bytes'
-require_relative 'disk'
+require_relative '../system/account'
+require_relative '../system/command'
+require_relative '../mariadb/installed_version'
+require_relative '../mariadb/server_command'
+require_relative '../system/bytes'
+require_relative '../system/disk'
 require_relative 'manifest'
 require_relative 'rclone'
 require_relative 'stream'

@@ -2,8 +2,8 @@
 
 require 'fileutils'
 require 'json'
-require_relative '../snapshot/private_client'
-require_relative '../snapshot/private_server'
+require_relative '../mariadb/private_client'
+require_relative '../mariadb/private_server'
 require_relative 'unpacking'
 
 module PuppetX

@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
-require_relative '../command'
+require_relative '../system/command'
 require_relative 'exchange'
-require_relative 'session'
+require_relative '../mariadb/session'
 
 module PuppetX
   module Galera

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative 'session'
+require_relative '../mariadb/session'
 require_relative 'table'
 
 module PuppetX

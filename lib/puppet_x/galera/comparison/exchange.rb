@@ -2,8 +2,8 @@
 
 require 'digest'
 require 'json'
-require_relative '../command'
-require_relative 'session'
+require_relative '../system/command'
+require_relative '../mariadb/session'
 
 module PuppetX
   module Galera

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'json'
-require_relative '../background/status_file'
+require_relative '../member/status_file'
 
 module PuppetX
   module Galera

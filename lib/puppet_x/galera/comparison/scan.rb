@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../command'
-require_relative 'session'
+require_relative '../system/command'
+require_relative '../mariadb/session'
 require_relative 'table'
 
 module PuppetX

@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
-require_relative '../command'
+require_relative '../system/command'
 require_relative 'load_balancers'
-require_relative 'sessions'
+require_relative '../mariadb/sessions'
 
 module PuppetX
   module Galera

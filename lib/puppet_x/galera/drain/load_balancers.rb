@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'json'
-require_relative '../command'
+require_relative '../system/command'
 
 module PuppetX
   module Galera

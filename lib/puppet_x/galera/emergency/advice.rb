@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../server'
+require_relative '../mariadb/server'
 
 module PuppetX
   module Galera

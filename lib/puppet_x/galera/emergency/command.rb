@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../../plan/noop_actions'
-require_relative '../member_state'
+require_relative '../member/member_state'
 require_relative 'line'
 require_relative 'member'
 require_relative 'plan'

@@ -2,8 +2,8 @@
 
 require_relative '../../plan/run_id'
 require_relative '../../plan/stored_state'
-require_relative '../member_state'
-require_relative '../unit'
+require_relative '../member/member_state'
+require_relative '../mariadb/unit'
 
 module PuppetX
   module Galera

@@ -4,7 +4,7 @@ require 'digest'
 require 'json'
 require_relative '../backup/preparation'
 require_relative '../snapshot/installation'
-require_relative 'workspace'
+require_relative '../member/workspace'
 
 module PuppetX
   module Galera

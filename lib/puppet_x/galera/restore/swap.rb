@@ -1,13 +1,13 @@
 # frozen_string_literal: true
 
 require 'fileutils'
-require_relative '../background/job_record'
-require_relative '../command'
+require_relative '../member/job_record'
+require_relative '../system/command'
 require_relative '../comparison/findings'
-require_relative '../datadir'
-require_relative '../durable'
+require_relative '../mariadb/datadir'
+require_relative '../system/durable'
 require_relative '../snapshot/beginning'
-require_relative 'workspace'
+require_relative '../member/workspace'
 
 module PuppetX
   module Galera

@@ -5,12 +5,12 @@ require 'etc'
 require 'json'
 require 'securerandom'
 require 'socket'
-require_relative '../command'
-require_relative '../datadir'
-require_relative '../durable'
-require_relative '../server_program'
-require_relative 'private_client'
-require_relative 'private_server'
+require_relative '../system/command'
+require_relative '../mariadb/datadir'
+require_relative '../system/durable'
+require_relative '../mariadb/server_program'
+require_relative '../mariadb/private_client'
+require_relative '../mariadb/private_server'
 
 module PuppetX
   module Galera

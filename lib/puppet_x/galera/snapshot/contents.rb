@@ -2,7 +2,7 @@
 
 require 'digest'
 require 'tempfile'
-require_relative '../pipeline'
+require_relative '../system/pipeline'
 
 module PuppetX
   module Galera

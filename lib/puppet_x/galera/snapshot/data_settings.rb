@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
 require_relative '../../plan/deferred_values'
-require_relative '../command'
-require_relative '../option_files'
+require_relative '../system/command'
+require_relative '../mariadb/option_files'
 
 module PuppetX
   module Galera

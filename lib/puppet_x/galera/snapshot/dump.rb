@@ -1,10 +1,10 @@
 # frozen_string_literal: true
 
 require 'tempfile'
-require_relative '../client_words'
-require_relative '../pipeline'
+require_relative '../system/client_words'
+require_relative '../system/pipeline'
 require_relative 'contents'
-require_relative 'private_client'
+require_relative '../mariadb/private_client'
 
 module PuppetX
   module Galera

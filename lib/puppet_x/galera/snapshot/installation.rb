@@ -3,15 +3,15 @@
 require 'etc'
 require 'fileutils'
 require 'securerandom'
-require_relative '../account'
-require_relative '../command'
-require_relative '../datadir'
-require_relative '../durable'
-require_relative '../pipeline'
+require_relative '../system/account'
+require_relative '../system/command'
+require_relative '../mariadb/datadir'
+require_relative '../system/durable'
+require_relative '../system/pipeline'
 require_relative 'beginning'
 require_relative 'data_settings'
 require_relative 'dump'
-require_relative 'private_server'
+require_relative '../mariadb/private_server'
 
 module PuppetX
   module Galera

@@ -3,7 +3,7 @@
 require 'digest'
 require 'find'
 require 'uri'
-require_relative '../durable'
+require_relative '../system/durable'
 
 module PuppetX
   module Galera

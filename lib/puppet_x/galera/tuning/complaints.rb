@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../option_files'
-require_relative '../refused_settings'
+require_relative '../mariadb/option_files'
+require_relative '../mariadb/refused_settings'
 
 module PuppetX
   module Galera

@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
 require 'fileutils'
-require_relative '../option_files'
-require_relative '../server_command'
+require_relative '../mariadb/option_files'
+require_relative '../mariadb/server_command'
 require_relative 'help'
 
 module PuppetX

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../option_files'
+require_relative '../mariadb/option_files'
 
 module PuppetX
   module Galera

@@ -1,9 +1,9 @@
 # frozen_string_literal: true
 
 require 'fileutils'
-require_relative '../../client_words'
-require_relative '../../command'
-require_relative '../disk'
+require_relative '../../system/client_words'
+require_relative '../../system/command'
+require_relative '../../system/disk'
 require_relative 'leg_reader'
 
 module PuppetX

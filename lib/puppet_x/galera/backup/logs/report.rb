@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../background/status_file'
+require_relative '../../member/status_file'
 require_relative '../error'
 
 module PuppetX

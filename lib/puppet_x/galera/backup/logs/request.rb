@@ -2,7 +2,7 @@
 
 require 'date'
 require 'time'
-require_relative '../../option_values'
+require_relative '../../system/option_values'
 require_relative '../error'
 
 module PuppetX

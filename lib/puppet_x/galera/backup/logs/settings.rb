@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'zlib'
-require_relative '../../option_files'
+require_relative '../../mariadb/option_files'
 
 module PuppetX
   module Galera

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../../client_words'
-require_relative '../../server'
+require_relative '../../system/client_words'
+require_relative '../../mariadb/server'
 require_relative '../error'
 require_relative '../tables'
 

@@ -2,10 +2,10 @@
 
 require 'fileutils'
 require 'json'
-require_relative '../../command'
-require_relative '../../durable'
-require_relative '../bytes'
-require_relative '../disk'
+require_relative '../../system/command'
+require_relative '../../system/durable'
+require_relative '../../system/bytes'
+require_relative '../../system/disk'
 require_relative 'segment'
 
 module PuppetX

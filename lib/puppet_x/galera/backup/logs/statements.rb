@@ -3,7 +3,7 @@
 require 'tmpdir'
 require_relative '../../../plan/table'
 require_relative '../archive'
-require_relative '../bytes'
+require_relative '../../system/bytes'
 require_relative 'goal'
 require_relative 'leg_reader'
 require_relative 'request'

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../command'
+require_relative '../../system/command'
 require_relative '../archive'
 require_relative '../repository'
 require_relative 'coverage'

@@ -3,7 +3,7 @@
 require 'spec_helper'
 require 'puppet_x/galera/backup/config'
 require 'puppet_x/galera/backup/eligibility'
-require 'puppet_x/galera/server'
+require 'puppet_x/galera/mariadb/server'
 
 # The server is a fake, the files are real.
 RSpec.describe PuppetX::Galera::Backup::Eligibility do

@@ -4,7 +4,7 @@ require 'spec_helper'
 require 'puppet_x/galera/backup/config'
 require 'puppet_x/galera/backup/inventory'
 require 'puppet_x/galera/backup/need'
-require 'puppet_x/galera/server'
+require 'puppet_x/galera/mariadb/server'
 
 RSpec.describe PuppetX::Galera::Backup::Need do
   backup = PuppetX::Galera::Backup

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'spec_helper'
-require 'puppet_x/galera/comparison'
+require 'puppet_x/galera/comparison/comparison'
 require 'puppet_x/galera/comparison/findings'
 
 RSpec.describe PuppetX::Galera::Comparison::Findings do

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'spec_helper'
-require 'puppet_x/galera/comparison'
+require 'puppet_x/galera/comparison/comparison'
 
 # tools/test-comparison tests the whole comparison on real servers.
 RSpec.describe PuppetX::Galera::Comparison::Tally do

@@ -3,7 +3,7 @@
 require 'spec_helper'
 require 'puppet_x/galera/restore/staging'
 require 'puppet_x/galera/backup/repository'
-require 'puppet_x/galera/server'
+require 'puppet_x/galera/mariadb/server'
 
 RSpec.describe PuppetX::Galera::Restore::Staging do
   let(:directory) { File.realpath(Dir.mktmpdir) }

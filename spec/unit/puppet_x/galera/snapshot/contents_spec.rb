@@ -3,7 +3,7 @@
 require 'spec_helper'
 require 'puppet'
 require 'puppet_x/galera/snapshot/contents'
-require 'puppet_x/galera/snapshot/private_client'
+require 'puppet_x/galera/mariadb/private_client'
 
 # What a server answers is given; lab/scenarios asks a real one.
 RSpec.describe PuppetX::Galera::Snapshot::Contents do

@@ -1,0 +1,180 @@
+# frozen_string_literal: true
+
+require 'time'
+require_relative '../../plan/operator'
+require_relative '../../plan/table'
+require_relative '../../plan/written_down'
+require_relative 'backup_status'
+require_relative 'health'
+require_relative 'local_status'
+require_relative 'told_cluster'
+
+module PuppetX
+  module Galera
+    # How clusters are: as their orchestrator tells, or as this node finds its own members.
+    #
+    #   {'source' => 'orchestrator', 'health' => 'blocked', 'note' => nil, 'clusters' => [
+    #     {'cluster' => 'c1', 'health' => 'blocked', 'state' => 'unborn', 'size' => 3, 'waits_for' => ['…'],
+    #      'doubts' => ['db3 is silent (for 2 h)'],
+    #      'problems' => [{'member' => 'db3', 'text' => 'is silent', 'detail' => nil, 'next' => '…'}], # as doubts
+    #      'notices' => [{'member' => 'db1', 'text' => 'runs with …', 'next' => '…'}],
+    #      'members' => [{'certname' => 'db1', 'resource' => 'Galera::Host[m]', 'role' => 0, 'plan' => 'galera::leader',
+    #                     'seen' => '2026-01-31T12:00:00Z', 'state' => 'Primary/Synced', 'position' => '…:9',
+    #                     'old_position' => false, 'replication' => {'lag_seconds' => 0, …}, 'run' => nil}],
+    #      'backups' => [{'name' => 'nightly', 'newest' => {'id' => '…', 'time' => '2026-01-31T02:00:00Z', …}, …}],
+    #      'decisions' => [{'decision' => 'exclude', 'member' => 'db3', 'by' => 'root', 'round' => 1,
+    #                       'known' => {'db1' => 'at position 9 of …'}}]}]}
+    module ClusterStatus
+      ARBITRATOR = 'galera::arbitrator'
+      WITHOUT_ORCHESTRATOR = "on a member, 'puppet galera status' and 'puppet galera emergency_start' work without " \
+                             'the orchestrator'
+
+      module_function
+
+      # Of one cluster, or of all. +api+: an Operator; nil to ask nobody.
+      def of(title, api, judge = Health.new)
+        raise Plan::Operator::Failed, 'the orchestrator was not contacted' unless api
+
+        of_overviews(api.overviews(title, judge.max_age))
+      rescue Plan::Operator::UnknownCluster => e
+        raise Puppet::Error, e.message
+      rescue Plan::Operator::Failed => e
+        clusters = written_down(judge).select { |cluster| title.nil? || cluster['cluster'] == title }
+        summary('this node', clusters, e.message)
+      end
+
+      # From overviews that the orchestrator has sent already.
+      def of_overviews(overviews)
+        summary('orchestrator', overviews.map { |one| ToldCluster.new(one).to_h }, nil)
+      end
+
+      # The members of one cluster, or of all, each with its cluster's name. A list that is not the orchestrator's
+      # has a `health`, for the exit code.
+      def members(title, api)
+        status = of(title, api)
+        list = status['clusters'].flat_map do |cluster|
+          cluster['members'].map { |member| { 'cluster' => cluster['cluster'], **member } }
+        end
+        return list if status['source'] == 'orchestrator'
+        raise Puppet::Error, "cannot list the members: #{status['note']}; #{WITHOUT_ORCHESTRATOR}" if list.empty?
+
+        Puppet.warning("Only this node is listed: #{status['note']}")
+        list.tap { list.define_singleton_method(:health) { status['health'] } }
+      end
+
+      def summary(source, clusters, note)
+        health = Health.worst(clusters.map { |cluster| cluster['health'] })
+        { 'source' => source, 'health' => health, 'note' => note, 'clusters' => clusters }
+      end
+
+      # ---- what this node wrote down
+
+      def written_down(judge)
+        found = Plan::WrittenDown.processes.select { |process| process['variables']['cluster'] }
+        found.map { |one| process(one, judge) }
+      end
+
+      def process(written, judge)
+        local = local_status(written)
+        problems = local&.problems || judge.problems_of_run(written['certname'], Time.iso8601(written['seen']))
+        notices = local ? pause_notices(written['variables']) : []
+        # What the last agent run waited for is over if the cluster is healthy now. A pause is no problem.
+        waits_for = local && (problems.empty? || notices.any?) ? [] : written['waits_for']
+        member = written.slice('certname', 'resource', 'plan', 'seen')
+                        .merge('role' => nil, 'state' => local ? local.state : written['states'].join(', '))
+        { 'cluster' => written['variables']['cluster'], 'state' => nil, 'size' => nil, 'notices' => notices,
+          'members' => [member], 'backups' => [], 'decisions' => [], **verdict(written, waits_for, problems) }
+      end
+
+      def pause_notices(variables)
+        text = variables.dig('the_outlook', 'pause', 'text') or return []
+        [{ 'member' => nil, 'text' => "at this node's last agent run, the cluster was #{text}",
+           'next' => "'puppet galera resume #{variables['cluster']} --yes' on the orchestrator's host ends the pause" }]
+      end
+
+      # nil for a plan of another module: only Galera's have these variables.
+      def local_status(written)
+        variables = written['variables']
+        arbitrator = written['plan'] == ARBITRATOR || written['resource'].start_with?('Galera::Arbitrator[')
+        return unless arbitrator || (variables.key?('seen') && variables.key?('service_name'))
+
+        LocalStatus.new(variables['cluster'], variables['service_name'], arbitrator: arbitrator)
+      end
+
+      def verdict(written, waits_for, problems)
+        healths = [('failed' if written.dig('ended', 'failed')), ('blocked' if waits_for.any?), 'healthy']
+        { 'health' => Health.worst(healths + problems.map { |one| one['health'] }), 'waits_for' => waits_for,
+          'doubts' => problems.map { |one| one['text'] },
+          'problems' => problems.map { |one| { 'member' => nil, 'detail' => nil, **one.slice('text', 'next') } } }
+      end
+
+      # ---- for people
+
+      HEADING = %w[MEMBER RESOURCE ROLE PLAN STATE SEEN].freeze
+      MEMBERS_HEADING = %w[CLUSTER MEMBER ROLE STATE POSITION SEEN].freeze
+      REPLICATION_HEADING = %w[LAG RECV-Q SEND-Q PAUSED].freeze
+      # The states of galera::cluster. `born` is left out: the health says whether such a cluster is running now.
+      STATES = { 'unborn' => 'new', 'granted' => 'bootstrap granted', 'armed' => 'bootstrapping', 'born' => nil }.freeze
+
+      # What `members` gave
+      def members_table(members)
+        return 'no members are known' if members.empty?
+
+        keys = MEMBERS_HEADING.map(&:downcase)
+        rows = members.map do |member|
+          position = member['old_position'] ? "#{member['position']} (old)" : member['position']
+          member.merge('member' => member['certname'], 'position' => position).values_at(*keys)
+        end
+        Plan::Table.lines([MEMBERS_HEADING, *rows]).join("\n")
+      end
+
+      def table(status)
+        lines = status['clusters'].flat_map { |cluster| lines_of(cluster) }
+        lines.unshift("(#{status['source']}: #{Plan::Table.printable(status['note'])})") if status['note']
+        lines << 'no clusters are known' if status['clusters'].empty?
+        lines.join("\n")
+      end
+
+      def lines_of(cluster)
+        members = cluster['members']
+        present = members.count { |member| member['role'] }.then { |cast| cast.zero? ? members.size : cast }
+        count = cluster['size'] ? "#{present} of #{cluster['size']} members" : "#{members.size} member(s)"
+        state = STATES.fetch(cluster['state'], cluster['state'])
+        head = "#{cluster['cluster']}: #{[cluster['health'], state, count].grep(/./).uniq.join(', ')}"
+        [Plan::Table.printable(head), *reasons_of(cluster).map { |text| "  #{Plan::Table.printable(text)}" },
+         *details_of(cluster).map { |line| "  #{line}" }]
+      end
+
+      def details_of(cluster)
+        Plan::Table.lines(rows_of(cluster['members'])) + cluster['backups'].flat_map { |one| BackupStatus.lines(one) }
+      end
+
+      def reasons_of(cluster)
+        problems = cluster['doubts'].zip(cluster['problems']).flat_map { |text, problem| with_next(text, problem) }
+        notices = cluster['notices'].flat_map do |notice|
+          with_next(['notice:', notice['member'], notice['text']].compact.join(' '), notice)
+        end
+        cluster['waits_for'].map { |text| "waits for #{text}" } + problems + notices
+      end
+
+      def with_next(text, entry)
+        entry['next'] ? [text, "  next: #{entry['next']}"] : [text]
+      end
+
+      # The columns about replication come last, and only if some watcher measures it.
+      def rows_of(members)
+        rows = members.map { |member| member.values_at('certname', 'resource', 'role', 'plan', 'state', 'seen') }
+        return [HEADING, *rows] if members.none? { |member| member['replication'] }
+
+        [HEADING + REPLICATION_HEADING, *rows.zip(members).map { |row, member| row + figures(member['replication']) }]
+      end
+
+      def figures(measured)
+        return [nil] * REPLICATION_HEADING.size unless measured
+
+        lag, received, to_send, paused = measured.values_at('lag_seconds', 'recv_queue', 'send_queue', 'paused_percent')
+        ["#{lag}s", received, to_send, "#{paused}%"]
+      end
+    end
+  end
+end

@@ -1,0 +1,118 @@
+# frozen_string_literal: true
+
+require_relative '../../plan/operator'
+require_relative 'cluster_job'
+require_relative 'cluster_restore'
+require_relative '../system/option_values'
+
+module PuppetX
+  module Galera
+    # Reads the command lines of `puppet galera backup`, `compare` and `restore`, and runs the command.
+    class JobCommands
+      include OptionValues
+
+      DEFAULT_TIMEOUT = '1d'
+      POSITIONS = %i[until until_seqno latest].freeze
+
+      def initialize(cluster, options)
+        @cluster = cluster
+        @options = options
+      end
+
+      def backup
+        return preview('backup', 'one of %s makes a backup', { 'name' => @options[:title] }) if @options[:noop]
+
+        finished, backup = run('backup', { 'name' => @options[:title] })
+        { 'cluster' => @cluster, 'finished' => finished, 'backup' => backup }
+      end
+
+      def compare
+        return preview('compare', '%s compare their rows', {}) if @options[:noop]
+
+        finished, found, left_out = run('compare', {})
+        found &&= found.merge('unchecked' => left_out + found['unchecked'])
+        { 'cluster' => @cluster, 'finished' => finished, 'health' => found && verdict(found) }.merge(found.to_h)
+      end
+
+      def restore
+        work = ClusterRestore.new(api, @cluster, apply: @options[:yes] == true, patience: patience)
+        source = { 'name' => @options[:title], 'from' => @options[:from] }
+        return work.call(source.merge('target' => target)) unless @options[:cancel]
+
+        refuse_with('--cancel', :title, :from, :backup, *POSITIONS)
+        work.cancel
+      end
+
+      def self.backup_text(result)
+        backup = result['backup'] or return unfinished_text(result)
+
+        proof = backup['verified'] ? 'verified' : 'not verified'
+        Plan::Table.printable("backup #{backup['id']} by #{backup['member']}: position #{backup['seqno']}, #{proof}")
+      end
+
+      def self.compare_text(result)
+        return unfinished_text(result) unless result['finished']
+        return "all members have the same rows in #{result['tables']} tables" if result['health'] == 'healthy'
+
+        count = result['more']
+        more = "and #{count} more: see 'journalctl -u galera-job-compare' on a member" if count.positive?
+        [*result['differences'], *result['unchecked'], *more].map { |line| Plan::Table.printable(line) }.join("\n")
+      end
+
+      def self.unfinished_text(result)
+        return OperatorWord.text(result) if result['done'] == false
+
+        result['finished'].nil? ? 'started' : 'not finished in time; the job goes on'
+      end
+      private_class_method :unfinished_text
+
+      private
+
+      def verdict(comparison)
+        return 'different' if comparison['differences'].any?
+
+        comparison['unchecked'].empty? ? 'healthy' : 'unknown'
+      end
+
+      def preview(task, effect, options)
+        job = ClusterJob.new(api, @cluster, task, options)
+        result = job.submit(apply: false)
+        result.merge('said' => [format(effect, job.members.join(', ')), *result['said']], 'finished' => nil,
+                     'to_do_it' => 'leave out --noop')
+      end
+
+      # Whether the job has finished, nil if the command does not wait; its result; and the plan's remarks
+      def run(task, options)
+        seconds = patience
+        job = ClusterJob.new(api, @cluster, task, options)
+        remarks = job.submit['said']
+        return [nil, nil, remarks] if seconds.zero?
+
+        result = job.result(seconds)
+        [!result.nil?, result, remarks]
+      end
+
+      def api
+        Plan::Operator.at(@options[:orchestrator])
+      end
+
+      def patience
+        seconds('--timeout', @options[:timeout] || DEFAULT_TIMEOUT)
+      end
+
+      def target
+        given = @options.slice(*POSITIONS)
+        raise ArgumentError, 'give only one of --until, --until-seqno and --latest' if given.size > 1
+
+        { 'backup' => @options[:backup], 'until' => given[:until] && time(given[:until]).iso8601,
+          'until_seqno' => given[:until_seqno] && position(given[:until_seqno]), 'latest' => given[:latest] }.compact
+      end
+
+      def position(text)
+        return text if text.match?(/\A\d{1,18}(\+\d{1,9})?\z/)
+
+        raise ArgumentError, "--until-seqno must be a position such as 8172 or 8172+1, not #{text.inspect}"
+      end
+    end
+  end
+end

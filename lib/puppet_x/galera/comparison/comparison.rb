@@ -1,0 +1,111 @@
+# frozen_string_literal: true
+
+require_relative '../system/command'
+require_relative 'barrier'
+require_relative 'catalog'
+require_relative 'exchange'
+require_relative 'scan'
+require_relative '../mariadb/session'
+require_relative 'tally'
+
+module PuppetX
+  module Galera
+    # Checks that all members have the same rows, while they take writes. It runs on all of them at about the same time.
+    #
+    # In each round, the members take a snapshot at the same seqno (Barrier), compute checksums in it (Scan), and send
+    # them to each other through a replicated table (Exchange). Each then comes to the same result (Tally). Later rounds
+    # check only the tables that differed, or were changed by DDL.
+    class Comparison
+      # Seconds. +start+: for the others to begin. +silence+: after which a member counts as dead. +gate+: for all to
+      # reach the barrier.
+      Limits = Struct.new(:start, :silence, :gate, keyword_init: true)
+      LIMITS = Limits.new(start: 180, silence: 60, gate: 10).freeze
+      BARRIER_ATTEMPTS = 5
+
+      # +id+ names this comparison, and +members+ all who take part, among them +member+.
+      def initialize(server, progress, id:, member:, members:)
+        @server = server
+        @progress = progress
+        @exchange = Exchange.new(server, id: id, member: member, members: members, limits: LIMITS)
+        @barrier = Barrier.new(server, @exchange, LIMITS.gate)
+      end
+
+      # {'tables' => how many were compared, 'differences' => texts, 'unchecked' => texts, 'seqno' => of round 1}.
+      # Yields the finished Tally.
+      def call
+        check_server
+        @exchange.open(->(names) { report("waiting for #{names.join(', ')}") }) do
+          tally = Tally.new
+          seqnos = []
+          seqnos << round(seqnos.size + 1, tally) until tally.finished?
+          yield tally if block_given?
+          tally.to_h.merge('seqno' => seqnos.first)
+        end
+      end
+
+      private
+
+      # With wsrep_on = OFF, our own writes would make the members differ.
+      def check_server
+        status = @server.status
+        unless status.cluster_status == 'Primary'
+          raise Puppet::Error, "the database server is not Primary#{" (#{status.reason})" if status.reason}; " \
+                               "'puppet galera status' shows what to do"
+        end
+        return if @server.execute("SELECT @@global.wsrep_on + 0;\n").strip == '1'
+
+        raise Puppet::Error, "the database server runs with wsrep_on = OFF; run 'SET GLOBAL wsrep_on = ON' there"
+      end
+
+      def round(number, tally)
+        before = catalog
+        keys = tally.pending || before.keys
+        seqno, checksums = Session.open(@server) do |session|
+          session.query(Scan::SETTINGS)
+          [snapshot(session, number), scan(session, before.values_at(*keys).compact, number)]
+        end
+        tally.add(@exchange.gather("#{number} results", results(before, catalog, checksums, tally.pending)))
+        seqno
+      end
+
+      def catalog
+        Catalog.read(@server) { tick('listing the tables') }
+      end
+
+      def snapshot(session, number)
+        (1..BARRIER_ATTEMPTS).each do |attempt|
+          seqno = @barrier.snapshot(session, "#{number}.#{attempt}")
+          return seqno if seqno
+        end
+        raise Puppet::Error, "the members could not take their snapshots at the same position (#{@barrier.failure}); " \
+                             "try again when 'puppet galera status' shows no lag and no running backup"
+      end
+
+      def scan(session, tables, number)
+        Scan.new(session, tables).call { |text| tick(number == 1 ? text : "checking again: #{text}") }
+      end
+
+      # A snapshot does not cover definitions, so a table counts only if it was the same before and after the round.
+      def results(before, after, checksums, pending)
+        (pending || (before.keys | after.keys)).each_with_object({}) do |key, all|
+          next unless before[key] || after[key]
+
+          stable = before[key]&.version == after[key]&.version
+          all[key] = stable ? before[key].summary.merge(checksums.fetch(key, Scan::SKIPPED)) : Scan::CHANGED
+        end
+      end
+
+      def tick(text)
+        @exchange.keep_alive
+        report(text)
+      end
+
+      def report(text)
+        return if @reported && Command.monotonic < @reported + 1
+
+        @reported = Command.monotonic
+        @progress.call(text)
+      end
+    end
+  end
+end

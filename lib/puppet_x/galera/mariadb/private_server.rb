@@ -1,0 +1,167 @@
+# frozen_string_literal: true
+
+require 'fileutils'
+require 'tmpdir'
+require_relative '../system/account'
+require_relative '../system/client_words'
+require_relative '../system/command'
+require_relative 'server_program'
+
+module PuppetX
+  module Galera
+    module Snapshot
+      # A mariadbd of our own, for as long as a block runs: no network, no Galera unless the options say how, its socket
+      # in a directory that only root and the database's account can enter. It reads the machine's configuration, since
+      # InnoDB's files depend on it, and overrides what would let anybody in or anything out. It dies with this process.
+      class PrivateServer
+        DIRECTORY = '/run/galera-load'
+        POLL = 0.02
+        START_TIMEOUT = 600
+        LOG_LINES = 8
+        # A line of its log, or its last words before there is one; others may show what is in a page or a statement.
+        LOGGED = /\[(ERROR|Warning|Note)\]|\A\S*mariadbd: /.freeze
+        ALONE = %w[--skip-networking --skip-log-bin --skip-slave-start --event-scheduler=OFF --performance-schema=OFF
+                   --disable-log-error --skip-general-log --skip-slow-query-log --innodb-flush-log-at-trx-commit=0
+                   --max-allowed-packet=1G
+                   --innodb-buffer-pool-load-at-startup=OFF --innodb-buffer-pool-dump-at-shutdown=OFF].freeze
+        WITHOUT_GALERA = [*ALONE, '--wsrep-on=OFF', '--wsrep-provider=none'].freeze
+        # Beside a server that has the machine's memory. Root needs no password: the copy may have another one.
+        MODEST = %w[--innodb-buffer-pool-size=256M --key-buffer-size=16M --aria-pagecache-buffer-size=32M
+                    --query-cache-size=0 --skip-large-pages --skip-memlock --skip-grant-tables --read-only=OFF
+                    --init-file= --init-connect= --loose-server-audit-logging=OFF --innodb-fast-shutdown=1
+                    --max-statement-time=0].freeze
+        # The machine's configuration may point these at the files of the running server. A server that starts also
+        # removes the temporary tables that it finds in `tmpdir`.
+        DIRECTORIES = %w[innodb-data-home-dir innodb-log-group-home-dir innodb-undo-directory aria-log-dir-path
+                         tmpdir].freeze
+        FILES = %w[--log-tc=tc.log --innodb-temp-data-file-path=ibtmp1:12M:autoextend --relay-log=relay
+                   --relay-log-index=relay.index --relay-log-info-file=relay-log.info
+                   --master-info-file=master.info].freeze
+
+        # The options for a copy of the data in +datadir+, on a machine whose own server may be running.
+        def self.beside(datadir)
+          link = Dir.glob('*/*.isl', base: datadir).first
+          if link
+            raise Puppet::Error, "#{File.join(datadir, link)} points to a table outside the copy (DATA DIRECTORY), " \
+                                 'which the running server may be using. Move that table into the data directory'
+          end
+
+          [*WITHOUT_GALERA, *MODEST, *DIRECTORIES.map { |name| "--#{name}=#{datadir}" }, *FILES]
+        end
+
+        # Yields the path of the socket. When the block has ended the server is stopped cleanly, so that all is on
+        # disk; Puppet::Error with its last words when it does not start or stop.
+        #
+        # +options+: arguments that come after what the machine's configuration says.
+        def self.run(datadir, user:, stop_timeout:, options: WITHOUT_GALERA)
+          with_directory(user) do |directory|
+            server = new(datadir, directory, user, options)
+            begin
+              server.start
+              result = yield server.socket
+              server.stop(stop_timeout)
+              result
+            ensure
+              server.kill
+            end
+          end
+        end
+
+        # Each use has a directory of its own, which it keeps locked.
+        def self.with_directory(user)
+          directory, lock = claim_directory
+          FileUtils.chown(user, user, directory)
+          yield directory
+        ensure
+          FileUtils.rm_rf(directory, secure: true) if directory
+          lock&.close
+        end
+        private_class_method :with_directory
+
+        def self.claim_directory
+          FileUtils.mkdir_p(DIRECTORY)
+          File.open(DIRECTORY) do |parent|
+            parent.flock(File::LOCK_EX)
+            parent.chown(Process.euid, Process.egid)
+            parent.chmod(0o711)
+            remove_leftovers
+            directory = Dir.mktmpdir('server', DIRECTORY)
+            [directory, File.open(directory).tap { |lock| lock.flock(File::LOCK_EX) }]
+          end
+        end
+        private_class_method :claim_directory
+
+        # Of processes that were killed.
+        def self.remove_leftovers
+          Dir.children(DIRECTORY).map { |name| File.join(DIRECTORY, name) }.each do |path|
+            unused = !File.lstat(path).directory? || File.open(path) { |one| one.flock(File::LOCK_EX | File::LOCK_NB) }
+            FileUtils.rm_rf(path, secure: true) if unused
+          rescue Errno::ENOENT
+            next # its user has just finished
+          end
+        end
+        private_class_method :remove_leftovers
+
+        attr_reader :socket
+
+        def initialize(datadir, directory, user, options)
+          @datadir = datadir
+          @directory = directory
+          @user = user
+          @options = options
+          @socket = File.join(directory, 'socket')
+          @log = File.join(directory, 'log')
+        end
+
+        def start
+          @waiter = Process.detach(spawn_server)
+          deadline = Command.monotonic + START_TIMEOUT
+          until File.socket?(socket)
+            raise Puppet::Error, "the temporary mariadbd did not start:\n#{last_words}" unless @waiter.alive?
+
+            if Command.monotonic > deadline
+              raise Puppet::Error,
+                    "the temporary mariadbd was not ready within #{START_TIMEOUT} s"
+            end
+
+            Kernel.sleep(POLL)
+          end
+        end
+
+        def stop(timeout)
+          Process.kill('TERM', @waiter.pid)
+          raise Puppet::Error, "the temporary mariadbd did not stop within #{timeout} s" unless @waiter.join(timeout)
+          return if @waiter.value.success?
+
+          raise Puppet::Error, "the temporary mariadbd did not stop cleanly:\n#{last_words}"
+        end
+
+        def kill
+          return unless @waiter&.alive?
+
+          Process.kill('KILL', @waiter.pid)
+          @waiter.join
+        rescue Errno::ESRCH
+          nil
+        end
+
+        private
+
+        def spawn_server
+          Process.spawn(Command.environment, *Account.command_as(@user, die_with_parent: true), ServerProgram.path,
+                        "--datadir=#{@datadir}", "--socket=#{socket}", "--pid-file=#{File.join(@directory, 'pid')}",
+                        *@options, in: File::NULL, out: @log, err: %i[child out], chdir: '/')
+        end
+
+        def last_words
+          lines = File.exist?(@log) ? File.readlines(@log, chomp: true).map { |line| line.scrub('?') } : []
+          lines = lines.grep(LOGGED)
+          errors = lines.grep(/\[ERROR\]/)
+          (errors.empty? ? lines : errors).last(LOG_LINES).map do |line|
+            "  #{ClientWords.without_values(line)}"
+          end.join("\n")
+        end
+      end
+    end
+  end
+end

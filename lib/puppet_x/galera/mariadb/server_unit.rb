@@ -1,0 +1,72 @@
+# frozen_string_literal: true
+
+require 'fileutils'
+require_relative '../system/account'
+require_relative '../system/advised_error'
+require_relative '../system/command'
+require_relative 'server_program'
+require_relative 'private_client'
+
+module PuppetX
+  module Galera
+    module Snapshot
+      # A private mariadbd in a transient systemd unit, which outlives the command that starts it.
+      class ServerUnit
+        SOCKET = 'copy.sock'
+        LONGEST_SOCKET = 107
+        START_TIMEOUT = 600
+        POLL = 0.1
+
+        # Why no such server can run in +directory+, or nil
+        def self.obstacle(directory)
+          return 'is too long for a socket' if File.join(directory, SOCKET).bytesize > LONGEST_SOCKET
+
+          'has a character that systemd would expand' if directory.match?(/[$%]|[[:cntrl:]]/)
+        end
+
+        def initialize(name, description)
+          @name = name
+          @description = description
+        end
+
+        # Returns the socket when the server answers.
+        def start(directory, user, options)
+          socket = File.join(directory, SOCKET)
+          FileUtils.rm_f(socket)
+          systemd('systemd-run', "--unit=#{@name}", '--collect', "--description=#{@description}",
+                  '--property=OOMScoreAdjust=500', '--', *Account.command_as(user), ServerProgram.path,
+                  "--datadir=#{directory}", "--socket=#{socket}", "--pid-file=#{directory}/copy.pid", *options)
+          wait_for(socket)
+          PrivateClient.new(socket, timeout: START_TIMEOUT).query('DO 0')
+          socket
+        end
+
+        def stop
+          systemd('systemctl', 'stop', @name) if active?
+        end
+
+        def active?
+          Command.run('systemctl', 'is-active', '--quiet', @name).ok?
+        end
+
+        private
+
+        def wait_for(socket)
+          deadline = Command.monotonic + START_TIMEOUT
+          until File.socket?(socket)
+            unless active? && Command.monotonic < deadline
+              raise AdvisedError.new('the private server did not start', "check 'journalctl -u #{@name}'")
+            end
+
+            Kernel.sleep(POLL)
+          end
+        end
+
+        def systemd(*command)
+          result = Command.run(*command, timeout: START_TIMEOUT)
+          raise AdvisedError, "#{command.first}: #{result.complaint}" unless result.ok?
+        end
+      end
+    end
+  end
+end

@@ -1,0 +1,158 @@
+# frozen_string_literal: true
+
+require_relative '../system/command'
+require_relative 'server_program'
+
+module PuppetX
+  module Galera
+    # One systemd service, as systemd shows it and as little as possible: no state is kept between calls.
+    class Unit
+      PROPERTIES = %w[ActiveState SubState Result MainPID Job NRestarts LoadState ConditionResult InvocationID
+                      ControlGroup].freeze
+      # With and without version 1 of control groups beside version 2
+      CONTROL_GROUPS = %w[/sys/fs/cgroup /sys/fs/cgroup/systemd].freeze
+      COMMAND_TIMEOUT = 30
+      POLL = 0.05
+      # Seconds that a Synced server gets to write down what it has in memory: as many as in MariaDB's own unit.
+      STOP_PATIENCE = 900
+
+      # A look at the unit. +job+: systemd has something queued for it (a start that is under way, for instance).
+      # +given_up+: a server that did not end when systemd told it to, as its process ID. MariaDB's units never kill one
+      # (SendSIGKILL=no): they fail, and it stays, serves nobody, and keeps the data locked.
+      Look = Struct.new(:load_state, :active_state, :sub_state, :result, :main_pid, :job, :restarts, :invocation,
+                        :given_up, keyword_init: true) do
+        def running?
+          main_pid.positive? && File.exist?("/proc/#{main_pid}")
+        end
+
+        # It starts, or will start again by itself, though nothing may run at this moment.
+        def starting?
+          !running? && (job || active_state == 'activating')
+        end
+
+        # The last start has ended without a running service.
+        def failed?
+          return false if running?
+
+          active_state == 'failed' || sub_state == 'auto-restart' || (active_state == 'inactive' && !job)
+        end
+      end
+
+      attr_reader :name
+
+      def initialize(name)
+        @name = name.end_with?('.service') ? name : "#{name}.service"
+      end
+
+      def look
+        result = systemctl('show', "--property=#{PROPERTIES.join(',')}", name)
+        values = result.out.lines.to_h { |line| line.chomp.split('=', 2) }
+        unless result.ok? && values.key?('ActiveState')
+          raise Puppet::Error, "cannot check whether #{name} is running: systemctl show: #{result.complaint}"
+        end
+
+        Look.new(load_state: values['LoadState'], active_state: values['ActiveState'],
+                 sub_state: values['SubState'], result: values['Result'], main_pid: values['MainPID'].to_i,
+                 job: values['Job'].to_i.positive?, restarts: values['NRestarts'].to_i,
+                 invocation: values['InvocationID'], given_up: given_up(values))
+      end
+
+      # Does a script still run that is to call mariadbd, while it has InnoDB recover, for instance?
+      def prepares?(look)
+        arguments_of_mariadbd(look).nil?
+      end
+
+      # Was the main process called with --wsrep-new-cluster? True as well of a script that has yet to call mariadbd.
+      def makes_new_cluster?(look)
+        arguments = arguments_of_mariadbd(look)
+        arguments.nil? || arguments.include?('--wsrep-new-cluster')
+      end
+
+      # The position with which start-mariadbd called the server that runs, as "UUID:SEQNO"; nil when it did not.
+      def start_position(look)
+        (arguments_of_mariadbd(look) || []).join("\n").scan(/^--wsrep[-_]start[-_]position=(.*)/).flatten.last
+      end
+
+      # Queues the start and returns. A former failure is forgotten first: it would count against the start limit.
+      def start
+        before = look
+        kill if before.given_up
+        systemctl('reset-failed', name) if before.active_state == 'failed'
+        result = systemctl('start', '--no-block', name)
+        raise Puppet::Error, "systemctl start #{name}: #{result.complaint}" unless result.ok?
+      end
+
+      # Returns when no server is left. A service that is still starting is killed: while it waits for a quorum it
+      # ignores the request to stop, and InnoDB recovers as from a power cut. One that runs gets +patience+ seconds.
+      def stop(patience:)
+        look_before = look
+        systemctl('stop', '--no-block', name)
+        at_once = look_before.given_up || look_before.active_state == 'activating'
+        kill if at_once || !wait_until_stopped(patience)
+      end
+
+      # The newest lines the service itself wrote, oldest first; of its last start where systemd knows it.
+      def journal(lines, invocation = nil)
+        which = invocation.to_s.empty? ? ["--unit=#{name}"] : ["_SYSTEMD_INVOCATION_ID=#{invocation}"]
+        result = Command.run('journalctl', '--quiet', '--no-pager', '--output=cat', "--lines=#{lines}", *which,
+                             timeout: COMMAND_TIMEOUT)
+        result.ok? ? result.out.lines.map(&:chomp) : []
+      end
+
+      private
+
+      def kill
+        systemctl('kill', '--signal=KILL', name)
+        return if wait_until_stopped(COMMAND_TIMEOUT)
+
+        raise Puppet::Error, "#{name} did not stop, even after SIGKILL; check `systemctl status #{name}`"
+      end
+
+      def given_up(values)
+        return if values['MainPID'].to_i.positive? || !%w[failed inactive].include?(values['ActiveState'])
+
+        processes(values['ControlGroup'].to_s).find { |left| server?(command_line(left)) }
+      end
+
+      def processes(group)
+        return [] if group.empty?
+
+        files = CONTROL_GROUPS.map { |root| File.join(root, group, 'cgroup.procs') }
+        files.select { |file| File.file?(file) }.flat_map { |file| File.readlines(file).map(&:to_i) }
+      rescue SystemCallError # the group went with its last process
+        []
+      end
+
+      # nil while a script runs that has yet to call it; none when nothing runs.
+      def arguments_of_mariadbd(look)
+        words = command_line(look.main_pid)
+        words.drop(1) if words.empty? || server?(words)
+      end
+
+      def server?(words)
+        ServerProgram::NAMES.include?(File.basename(words.first.to_s))
+      end
+
+      def command_line(pid)
+        File.binread("/proc/#{pid}/cmdline").split("\0")
+      rescue Errno::ENOENT, Errno::ESRCH
+        []
+      end
+
+      def wait_until_stopped(seconds)
+        deadline = Command.monotonic + seconds
+        loop do
+          now = look
+          return true unless now.running? || now.job || now.given_up
+          return false if Command.monotonic >= deadline
+
+          Kernel.sleep(POLL)
+        end
+      end
+
+      def systemctl(*arguments)
+        Command.run('systemctl', *arguments, timeout: COMMAND_TIMEOUT)
+      end
+    end
+  end
+end

@@ -1,0 +1,168 @@
+# frozen_string_literal: true
+
+require 'etc'
+require 'fileutils'
+require_relative '../system/account'
+require_relative '../system/bytes'
+require_relative '../system/disk'
+require_relative '../system/command'
+require_relative '../mariadb/datadir'
+require_relative '../system/durable'
+require_relative 'external_files'
+
+module PuppetX
+  module Galera
+    # Copies of a data directory that were made before a full state transfer replaced it. They lie beside it, as
+    # `mysql.diverged-20261226T010203Z`, until an operator removes them. That is a link if the copy is elsewhere.
+    class KeptCopies
+      # No copy was made, and the message says why.
+      class NotKept < StandardError; end
+
+      SUFFIX = '.diverged-'
+      # Of a copy that has only the tables that Galera does not replicate
+      PARTIAL = '-local-tables'
+      UNFINISHED = 'unfinished'
+      # A member that is rejected again and again needs an operator, not more copies.
+      MOST = 3
+      COPY_TIMEOUT = 24 * 3600
+
+      # +server+: its settings may put files elsewhere. +directory+: where copies go, if not beside the data.
+      def initialize(datadir, server: nil, directory: nil)
+        @datadir = datadir
+        @server = server
+        @directory = directory
+      end
+
+      def paths
+        names = Dir.children(parent).select { |name| name.start_with?(prefix) && !name.end_with?(UNFINISHED) }
+        found = names.sort.map { |name| File.join(parent, name) }
+        found.select { |path| File.exist?(path) }.map { |path| File.realpath(path) }
+      rescue Errno::ENOENT, Errno::ENOTDIR
+        []
+      end
+
+      # Raises NotKept unless another copy fits.
+      def check
+        whole = paths.reject { |path| path.end_with?(PARTIAL) }
+        raise NotKept, "there are #{whole.size} copies already, the oldest in #{whole.first}" if whole.size >= MOST
+
+        check_room(entries + external.values)
+      end
+
+      # Returns the path of the new copy, which is on disk by then. No server may run meanwhile.
+      def make
+        check
+        create do
+          run('cp', '--archive', '--reflink=auto', "--target-directory=#{unfinished}", '--', *entries)
+          hand_over
+          copy_external
+          publish('')
+        end
+      end
+
+      # Returns the path of a copy with the tables in +archive+, or nil if the data directory has the same.
+      def unpack(archive)
+        check_room([archive])
+        create do
+          hand_over
+          run(*as_owner, 'tar', '--extract', "--file=#{archive}", "--directory=#{unfinished}")
+          publish(PARTIAL) unless Dir.glob('*/*.{MYD,MAD,CSV,ARZ}', base: unfinished).all? { |name| unchanged?(name) }
+        end
+      end
+
+      private
+
+      # Beside the data itself, if the data directory is a link to another volume.
+      def source
+        @source ||= File.realpath(@datadir.path)
+      end
+
+      def parent
+        File.dirname(source)
+      end
+
+      def place
+        @directory || parent
+      end
+
+      def prefix
+        "#{File.basename(source)}#{SUFFIX}"
+      end
+
+      def unfinished
+        File.join(place, "#{prefix}#{UNFINISHED}")
+      end
+
+      def entries
+        names = Dir.children(source).grep_v(/\A\.(snapshot|galera-)/) - [Datadir::GCACHE, 'lost+found']
+        names.map { |name| File.join(source, name) }
+      end
+
+      def external
+        Gate::ExternalFiles.of(source, @server)
+      end
+
+      # du fails for a file that a running server removes meanwhile, and still prints the total.
+      def check_room(files)
+        FileUtils.rm_rf(unfinished)
+        room = [Backup::Disk.room(place), 0].max
+        needed = Command.run('du', '--summarize', '--total', '--block-size=1', '--dereference-args', '--', *files,
+                             timeout: COPY_TIMEOUT).out.lines.last.to_i
+        return if needed <= room
+
+        raise NotKept, "a copy needs #{Backup::Bytes.text(needed)}, and #{place} has room for " \
+                       "#{Backup::Bytes.text(room)}"
+      rescue AdvisedError => e
+        raise NotKept, e.message
+      end
+
+      def create
+        Dir.mkdir(unfinished, 0o700)
+        yield
+      rescue SystemCallError => e
+        raise NotKept, e.message
+      ensure
+        FileUtils.rm_rf(unfinished)
+      end
+
+      def hand_over
+        owner = File.stat(source)
+        File.lchown(owner.uid, owner.gid, unfinished)
+      end
+
+      # Root must not follow the links of the server's account.
+      def as_owner
+        uid = File.stat(source).uid
+        uid == Process.euid ? [] : Account.command_as(Etc.getpwuid(uid).name)
+      end
+
+      # A linked schema comes first, so that nothing is written through its link.
+      def copy_external
+        external.sort.each do |name, path|
+          target = File.join(unfinished, name)
+          run(*as_owner, 'rm', '-f', '--', target, target.sub(/\.ibd\z/, '.isl'))
+          run(*as_owner, 'cp', '--recursive', '--dereference', '--reflink=auto', '--', path, target)
+        end
+      end
+
+      def unchanged?(name)
+        Command.run(*as_owner, 'cmp', '-s', File.join(unfinished, name), File.join(source, name)).ok?
+      end
+
+      def publish(suffix)
+        name = "#{prefix}#{Time.now.utc.strftime('%Y%m%dT%H%M%SZ')}#{suffix}"
+        target = File.join(place, name)
+        run('sync', '--file-system', unfinished)
+        File.symlink(target, File.join(parent, name)) unless File.identical?(place, parent)
+        File.rename(unfinished, target)
+        [place, parent].each { |folder| Durable.sync_directory(folder) }
+        target
+      end
+
+      def run(*command)
+        result = Command.run(*command, timeout: COPY_TIMEOUT)
+        raise NotKept, result.complaint.lines.first.strip unless result.ok?
+      end
+    end
+  end
+end

@@ -1,0 +1,33 @@
+# frozen_string_literal: true
+
+require_relative '../system/durable'
+
+module PuppetX
+  module Galera
+    module Drain
+      # The file that makes galera-watch answer health checks with 503 (native/watch/availability.h).
+      #
+      # It holds systemd's InvocationID of the drained server, so it has no effect on a later start. It stays until the
+      # drain is ended, also across a reboot: a proxy may still have the member switched off.
+      class Marker
+        def initialize(state)
+          @state = state
+          @path = File.join(state.path, 'drained')
+        end
+
+        def exist?
+          File.exist?(@path)
+        end
+
+        def write(invocation)
+          @state.prepare
+          Durable.write(@path, "#{invocation}\n")
+        end
+
+        def remove
+          Durable.unlink(@path)
+        end
+      end
+    end
+  end
+end

@@ -1,0 +1,60 @@
+# frozen_string_literal: true
+
+require_relative 'data_marks'
+require_relative '../mariadb/error_log'
+
+module PuppetX
+  module Galera
+    # The gate that a member's data passes before a full state transfer replaces it.
+    module Gate
+      # Why Galera has rejected a member's data. Only the server's log says so, and that may be gone after a reboot, so
+      # the result is recorded with the data.
+      class Verdict
+        LOG_LINES = 5000
+        # For each result of the transaction, such as "0000000000000000:   1/2", how many of the voters had it
+        VOTE = %r{^ *(\h{16}): +(\d+)/(\d+)$}.freeze
+        WINNER = /^Winner: (\h{16})$/.freeze
+        OUTVOTED = /Inconsistent by consensus|is inconsistent with group|negative vote/.freeze
+        REJECTED = Regexp.union(OUTVOTED, /[Ii]nconsistency|consistency compromi|Reversing history|Failed writeset/)
+
+        def initialize(datadir, unit, server)
+          @marks = DataMarks.new(datadir)
+          @unit = unit
+          @server = server
+        end
+
+        # For a server that is stopped or has left its cluster: 'outvoted' by a majority, 'tied', 'unclear' if no vote
+        # is known, or nil if the data was not rejected.
+        def find
+          return unless @marks.suspect?
+
+          @marks.verdict || (from_log if @marks.rejected_in_service? || log.match?(REJECTED))
+        end
+
+        # The last start has logged another error, before a transfer touched the data.
+        def failed_otherwise?
+          find.nil? && log.include?('[ERROR]')
+        end
+
+        private
+
+        def from_log
+          ballot = log.split(OUTVOTED, 2).first.to_s.split('Votes over ').grep(WINNER).last if log.match?(OUTVOTED)
+          winner = ballot.to_s.lines.filter_map { |line| VOTE.match(line) }
+                         .find { |vote| vote[1] == ballot.to_s[WINNER, 1] }
+          return 'unclear' unless winner
+
+          winner[2].to_i * 2 > winner[3].to_i ? 'outvoted' : 'tied'
+        end
+
+        def log
+          @log ||= begin
+            file = @server.error_log
+            lines = file ? ErrorLog.new(file).of_last_start(LOG_LINES) : @unit.journal(LOG_LINES)
+            lines.drop(lines.rindex { |line| line.match?(ErrorLog::STARTED) } || 0).join("\n")
+          end
+        end
+      end
+    end
+  end
+end

@@ -1,0 +1,43 @@
+# frozen_string_literal: true
+
+require_relative '../system/command'
+
+module PuppetX
+  module Galera
+    # What a way to transfer the state needs on the node, as donor and as joiner.
+    module SstMethod
+      # Programs and the Debian package that each comes with.
+      PROGRAMS = {
+        'mariabackup' => { 'mariadb-backup' => 'mariadb-backup', 'mbstream' => 'mariadb-backup', 'socat' => 'socat' },
+        'rsync' => { 'rsync' => 'rsync' }
+      }.freeze
+      # The line with which galera::host blocks transfers that rsync cannot encrypt.
+      BLOCKED = /^ssl-mode = STUNNEL_IS_MISSING$/.freeze
+
+      module_function
+
+      # Raises Puppet::Error that names what is missing, and how to get it.
+      def check(method)
+        missing = PROGRAMS.fetch(method, {}).reject { |program, _| installed?(program) }
+        return if missing.empty?
+
+        raise Puppet::Error, "state transfers by #{method} need #{missing.keys.join(', ')}, not found on this node: " \
+                             "install the package #{missing.values.uniq.join(', ')}"
+      end
+
+      # Why a server with this option file of the plan could not join, or nil. Incremental transfers are blocked, too.
+      def obstacle(file)
+        return unless file && File.exist?(file) && File.binread(file).match?(BLOCKED)
+
+        'it could not join, because sst_tls is set and stunnel is not installed'
+      end
+
+      def installed?(program)
+        ENV.fetch('PATH', '').split(':').push('/usr/bin', '/usr/sbin', '/bin').any? do |directory|
+          File.executable?(File.join(directory, program))
+        end
+      end
+      private_class_method :installed?
+    end
+  end
+end
