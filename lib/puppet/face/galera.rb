@@ -4,6 +4,7 @@ require 'puppet/face'
 require_relative '../../puppet_x/galera/cli/cluster_status'
 require_relative '../../puppet_x/galera/cli/operator_word'
 require_relative '../../puppet_x/galera/cli/start_of_all'
+require_relative '../../puppet_x/galera/system/duration'
 require_relative '../../puppet_x/plan/noop_actions'
 require_relative '../../puppet_x/plan/operator'
 
@@ -64,7 +65,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     when_invoked do |*arguments|
       options = arguments.pop
       api = PuppetX::Plan::Operator.at(options[:orchestrator]) unless options[:offline]
-      max_age = options[:max_age] && Puppet::Settings::TTLSetting.munge(options[:max_age], '--max-age')
+      max_age = options[:max_age] && PuppetX::Galera::Duration.seconds('--max-age', options[:max_age])
       PuppetX::Galera::ClusterStatus.of(arguments.first, api, PuppetX::Galera::Health.new(max_age))
     end
 
@@ -122,7 +123,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     end
 
     when_invoked do |cluster, options|
-      patience = Puppet::Settings::TTLSetting.munge(options[:timeout] || '10m', '--timeout')
+      patience = PuppetX::Galera::Duration.seconds('--timeout', options[:timeout] || '10m')
       api = PuppetX::Plan::Operator.at(options[:orchestrator])
       preview = { dry_run: '--dry-run', noop: '--noop' }.select { |name, _| options[name] }.values
       next PuppetX::Galera::StartOfAll.new(api, cluster, patience: patience).call if preview.empty?

@@ -2,6 +2,7 @@
 
 require 'fileutils'
 require 'json'
+require_relative '../galera/system/durable'
 require_relative 'relationships'
 
 module PuppetX
@@ -134,14 +135,7 @@ module PuppetX
 
       def write_marker
         FileUtils.mkdir_p(File.dirname(@marker), mode: 0o750)
-        temporary = "#{@marker}.new"
-        File.open(temporary, File::WRONLY | File::CREAT | File::TRUNC, 0o600) do |file|
-          file.write(JSON.generate('format' => 1, 'taken' => @identities))
-          file.flush
-          file.fsync
-        end
-        File.rename(temporary, @marker)
-        File.open(File.dirname(@marker), &:fsync)
+        Galera::Durable.write(@marker, JSON.generate('format' => 1, 'taken' => @identities), mode: 0o600)
       end
     end
   end

@@ -36,7 +36,7 @@ RSpec.describe 'guard-datadir' do
 
   before do
     write('shop/orders.ibd' => 'rows')
-    allow(galera::Backup::Disk).to receive(:room).and_return(10**9)
+    allow(galera::Disk).to receive(:room).and_return(10**9)
     allow(galera::Components).to receive(:new).and_return(instance_double(galera::Components, forget: true))
   end
 

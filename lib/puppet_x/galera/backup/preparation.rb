@@ -1,12 +1,12 @@
 # frozen_string_literal: true
 
 require 'fileutils'
-require_relative '../system/command'
 require_relative '../mariadb/private_server'
 require_relative '../mariadb/private_session'
 require_relative 'archive'
 require_relative 'logs/replay'
 require_relative 'unpacking'
+require_relative '../system/disk'
 
 module PuppetX
   module Galera
@@ -14,7 +14,6 @@ module PuppetX
       # Makes the data directory of a Target, while the member's own server may be running.
       class Preparation
         STOP_TIMEOUT = 3600
-        SYNC_TIMEOUT = 3600
 
         def initialize(repository, target, progress)
           @repository = repository
@@ -54,8 +53,7 @@ module PuppetX
             end
             @progress.call('writing the data to disk')
           end
-          result = Command.run('sync', '--file-system', directory, timeout: SYNC_TIMEOUT)
-          raise Error, "cannot sync #{directory}: #{result.complaint}" unless result.ok?
+          Disk.sync(directory)
         end
       end
     end

@@ -4,6 +4,7 @@ require_relative '../../plan/operator'
 require_relative 'cluster_job'
 require_relative 'cluster_restore'
 require_relative '../system/option_values'
+require_relative '../system/duration'
 
 module PuppetX
   module Galera
@@ -97,7 +98,7 @@ module PuppetX
       end
 
       def patience
-        seconds('--timeout', @options[:timeout] || DEFAULT_TIMEOUT)
+        Duration.seconds('--timeout', @options[:timeout] || DEFAULT_TIMEOUT)
       end
 
       def target

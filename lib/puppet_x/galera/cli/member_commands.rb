@@ -5,6 +5,7 @@ require_relative '../backup/config'
 require_relative '../backup/logs/statements'
 require_relative '../backup/private_copy'
 require_relative '../backup/repository'
+require_relative '../system/duration'
 
 module PuppetX
   module Galera
@@ -26,7 +27,7 @@ module PuppetX
           raise ArgumentError, '--within needs --around' if @options[:within] && !@options[:around]
 
           filters = { around: @options[:around] && Logs::Request.time(@options[:around], '--around'),
-                      window: @options[:within] && seconds('--within', @options[:within]), match: match,
+                      window: @options[:within] && Duration.seconds('--within', @options[:within]), match: match,
                       transactions: @options[:transactions], limit: limit }
           Logs::Statements.new(repository, **filters).call
         end

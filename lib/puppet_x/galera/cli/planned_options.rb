@@ -3,6 +3,7 @@
 require_relative '../../plan/operator'
 require_relative '../system/option_values'
 require_relative 'planned_work'
+require_relative '../system/duration'
 
 module PuppetX
   module Galera
@@ -63,14 +64,14 @@ module PuppetX
       end
 
       def work(default_timeout = DEFAULT_TIMEOUT)
-        patience = seconds('--timeout', @options[:timeout] || default_timeout)
+        patience = Duration.seconds('--timeout', @options[:timeout] || default_timeout)
         api = Plan::Operator.at(@options[:orchestrator])
         PlannedWork.new(api, @cluster, apply: @options[:yes] == true, patience: patience)
       end
 
       def ends_at
         refuse_with('--until', :for) if @options[:until]
-        return Time.now + seconds('--for', @options[:for]) if @options[:for]
+        return Time.now + Duration.seconds('--for', @options[:for]) if @options[:for]
 
         time(@options[:until]) if @options[:until]
       end

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../system/command'
-require_relative '../mariadb/option_files'
+require_relative '../mariadb/option'
 
 module PuppetX
   module Galera
@@ -34,9 +34,7 @@ module PuppetX
         private
 
         def environment
-          given = @server.options.to_h do |option|
-            [OptionFiles.canonical(option.delete_prefix('--')), option.split('=', 2)[1]]
-          end
+          given = @server.options.map { |text| Option.new(text) }.to_h { |option| [option.name, option.value] }
           VARIABLES.transform_values { |name| given[name] || DEFAULTS[name] }
                    .merge('GALERA_ACTION' => @action, 'HOME' => '/root')
         end

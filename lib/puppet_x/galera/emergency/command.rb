@@ -6,6 +6,7 @@ require_relative 'line'
 require_relative 'member'
 require_relative 'plan'
 require_relative 'record'
+require_relative '../system/duration'
 
 module PuppetX
   module Galera
@@ -26,7 +27,7 @@ module PuppetX
         # +options+: those of the command line.
         def self.run(task, lines, options)
           parsed = lines.flat_map { |text| text.scrub.split }.map { |text| Line.parse(text) }
-          watch = Puppet::Settings::TTLSetting.munge(options[:timeout] || '30m', '--timeout')
+          watch = Duration.seconds('--timeout', options[:timeout] || '30m')
           raise ArgumentError, '--timeout must be between 1s and 1h' unless watch.between?(1, 3600)
 
           progress = ->(text) { $stderr.write("#{text}\n") }

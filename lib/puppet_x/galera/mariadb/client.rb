@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../system/command'
+require_relative 'option'
 
 module PuppetX
   module Galera
@@ -14,7 +15,6 @@ module PuppetX
       # Login options besides user and password.
       LOGIN = %w[ssl ssl_ca ssl_capath ssl_cert ssl_cipher ssl_crl ssl_crlpath ssl_key ssl_verify_server_cert
                  tls_version default_auth plugin_dir].freeze
-      PREFIXES = /\A(?:(?:loose|skip|disable|enable)_)+/.freeze
       # The server's global settings must not change how our statements are parsed, replicated or delayed.
       SESSION = "SET SESSION sql_mode = '', old_passwords = 0, wsrep_osu_method = 'TOI', wsrep_sync_wait = 0, " \
                 'sql_safe_updates = 0'
@@ -84,17 +84,15 @@ module PuppetX
       # The accounts to try, root first.
       def logins
         @logins ||= ['root', option('user')].compact.uniq.map do |user|
-          of_files = options.select { |name, _| LOGIN.include?(name.sub(PREFIXES, '')) }.map(&:last)
+          of_files = options.select { |text| LOGIN.include?(Option.new(text).stem) }
           Login.new(user: user, password: option('password'), options: of_files)
         end
       end
 
       # What root's option files say, or nil. The last value wins. MariaDB accepts abbreviated names, such as `pass`.
       def option(name)
-        given = options.select do |one, _|
-          one.match?(/\A(loose_)?\w{4}/) && name.start_with?(one.delete_prefix('loose_'))
-        end
-        text = given.last&.last.to_s.split('=', 2)[1]
+        given = options.map { |one| Option.new(one) }.select { |one| one.name.size >= 4 && name.start_with?(one.name) }
+        text = given.last&.value
         text unless text.to_s.empty?
       end
 
@@ -105,7 +103,7 @@ module PuppetX
                     *arguments, timeout: timeout, env: login.environment, input: input)
       end
 
-      # All options in the files, as [name, argument]. A value may span several lines.
+      # All options in the files, as arguments. A value may span several lines.
       def options
         @options ||= read_options
       end
@@ -113,7 +111,7 @@ module PuppetX
       def read_options
         result = Command.run('my_print_defaults', *GROUPS, timeout: TIMEOUT, env: ROOT)
         @unread = result.err.lines.first&.strip unless result.status == Command::NOT_FOUND
-        result.out.chomp.split(/\n(?=--)/).map { |argument| [argument[/\A--([^=]*)/, 1].to_s.tr('-', '_'), argument] }
+        result.out.chomp.split(/\n(?=--)/)
       end
     end
   end

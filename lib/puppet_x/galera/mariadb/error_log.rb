@@ -2,13 +2,15 @@
 
 require 'socket'
 
+require_relative 'option'
+
 module PuppetX
   module Galera
     # The file that `log_error` names. Once mariadbd has opened it, errors no longer reach the journal of its unit.
     #
     # Only lines written after a mark are read, even if the file is rotated in between.
     class ErrorLog
-      SETTING = /\A__(?:loose_)?(skip_|disable_)?(log_error|pid_file|datadir|log_basename)\z/.freeze
+      SETTINGS = %w[log_error pid_file datadir log_basename].freeze
       DEFAULT_DATADIR = '/var/lib/mysql'
       # Bytes to read at most. A failed start writes less.
       MOST = 1 << 20
@@ -34,9 +36,8 @@ module PuppetX
         # The last one of each name wins.
         def settings(arguments)
           arguments.each_with_object({}) do |argument, said|
-            name, value = argument.split('=', 2)
-            off, setting = name.tr('-', '_').match(SETTING)&.captures
-            said[setting] = (value.to_s unless off) if setting
+            option = Option.new(argument)
+            said[option.stem] = (option.value.to_s unless option.off?) if SETTINGS.include?(option.stem)
           end
         end
 

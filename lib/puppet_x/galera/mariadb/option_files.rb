@@ -1,5 +1,7 @@
 # frozen_string_literal: true
 
+require_relative 'option'
+
 module PuppetX
   module Galera
     # The option files that a program of MariaDB reads, in its order, and where each setting stands.
@@ -8,7 +10,6 @@ module PuppetX
     class OptionFiles
       Setting = Struct.new(:file, :group, :name, keyword_init: true)
       DEEPEST = 10
-      PREFIXES = /\A(?:(?:loose|skip|disable|enable|maximum)_)+/.freeze
 
       # +files+: those that are read. +includes+: what they include, as they say it.
       attr_reader :files, :includes
@@ -43,12 +44,8 @@ module PuppetX
       def means?(said, name, known)
         return said == name if known.include?(said)
 
-        plain = said.sub(PREFIXES, '')
+        plain = Option.new(said).stem
         plain == name || (!plain.empty? && !known.include?(plain) && name.start_with?(plain))
-      end
-
-      def self.canonical(text)
-        text.sub(/[=#].*/m, '').strip.downcase.tr('-', '_')
       end
 
       private
@@ -70,7 +67,7 @@ module PuppetX
           when '', /\A[#;]/ then next
           when /\A!\s*(include(?:dir)?)\s+(.+)/ then follow(Regexp.last_match(1), Regexp.last_match(2), depth)
           when /\A\[([^\]]*)\]/ then group = Regexp.last_match(1).strip.downcase
-          else @settings << Setting.new(file: file, group: group, name: self.class.canonical(line))
+          else @settings << Setting.new(file: file, group: group, name: Option.new(line).spelling)
           end
         end
       end

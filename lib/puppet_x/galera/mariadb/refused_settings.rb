@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative 'option_files'
+require_relative 'option'
 
 module PuppetX
   module Galera
@@ -30,7 +30,7 @@ module PuppetX
       def of_plugin?(name)
         return false unless name
 
-        option = OptionFiles.canonical(name)
+        option = Option.new(name).spelling
         plugins.any? { |plugin| option.start_with?(plugin) }
       end
 

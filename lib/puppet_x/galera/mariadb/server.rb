@@ -4,8 +4,8 @@ require_relative 'client'
 require_relative '../system/command'
 require_relative 'datadir'
 require_relative 'error_log'
-require_relative 'option_files'
 require_relative 'server_command'
+require_relative 'option'
 
 module PuppetX
   module Galera
@@ -142,9 +142,7 @@ module PuppetX
 
       # What the server would be started with; nil when neither its option files nor its unit say it.
       def configured(name)
-        options.reverse.map { |option| option.split('=', 2) }
-               .find { |said, value| OptionFiles.canonical(said.delete_prefix('--')) == name && value.to_s != '' }
-               &.last
+        options.reverse.map { |text| Option.new(text) }.find { |one| one.name == name && one.value.to_s != '' }&.value
       end
 
       private

@@ -105,7 +105,7 @@ module PuppetX
       # du fails for a file that a running server removes meanwhile, and still prints the total.
       def check_room(files)
         FileUtils.rm_rf(unfinished)
-        room = [Backup::Disk.room(place), 0].max
+        room = [Disk.room(place), 0].max
         needed = Command.run('du', '--summarize', '--total', '--block-size=1', '--dereference-args', '--', *files,
                              timeout: COPY_TIMEOUT).out.lines.last.to_i
         return if needed <= room
@@ -119,7 +119,7 @@ module PuppetX
       def create
         Dir.mkdir(unfinished, 0o700)
         yield
-      rescue SystemCallError => e
+      rescue SystemCallError, AdvisedError => e
         raise NotKept, e.message
       ensure
         FileUtils.rm_rf(unfinished)
@@ -152,7 +152,7 @@ module PuppetX
       def publish(suffix)
         name = "#{prefix}#{Time.now.utc.strftime('%Y%m%dT%H%M%SZ')}#{suffix}"
         target = File.join(place, name)
-        run('sync', '--file-system', unfinished)
+        Disk.sync(unfinished)
         File.symlink(target, File.join(parent, name)) unless File.identical?(place, parent)
         File.rename(unfinished, target)
         [place, parent].each { |folder| Durable.sync_directory(folder) }

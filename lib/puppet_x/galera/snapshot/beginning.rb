@@ -11,6 +11,7 @@ require_relative '../system/durable'
 require_relative '../mariadb/server_program'
 require_relative '../mariadb/private_client'
 require_relative '../mariadb/private_server'
+require_relative '../system/disk'
 
 module PuppetX
   module Galera
@@ -29,7 +30,6 @@ module PuppetX
         START_TIMEOUT = 60
         STOP_TIMEOUT = 120
         QUERY_TIMEOUT = 5
-        SYNC_TIMEOUT = 600
 
         def initialize(datadir:, state:)
           @datadir = datadir
@@ -78,8 +78,7 @@ module PuppetX
           PrivateServer.run(@datadir.path, user: user, stop_timeout: STOP_TIMEOUT, options: alone) do |socket|
             wait_until_ready(socket)
           end
-          result = Command.run('sync', '--file-system', @datadir.path, timeout: SYNC_TIMEOUT)
-          raise Puppet::Error, "cannot sync #{@datadir.path}: #{result.complaint}" unless result.ok?
+          Disk.sync(@datadir.path)
         end
 
         # A cluster of one, under a name that nobody knows, which listens on the loopback only and keeps nothing.

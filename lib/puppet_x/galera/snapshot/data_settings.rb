@@ -2,7 +2,7 @@
 
 require_relative '../../plan/deferred_values'
 require_relative '../system/command'
-require_relative '../mariadb/option_files'
+require_relative '../mariadb/option'
 
 module PuppetX
   module Galera
@@ -94,7 +94,7 @@ module PuppetX
         private_class_method :unquoted
 
         def canonical(argument)
-          OptionFiles.canonical(argument.delete_prefix('--')).delete_prefix('loose_')
+          Option.new(argument).name
         end
         private_class_method :canonical
       end

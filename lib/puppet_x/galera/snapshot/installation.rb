@@ -12,6 +12,7 @@ require_relative 'beginning'
 require_relative 'data_settings'
 require_relative 'dump'
 require_relative '../mariadb/private_server'
+require_relative '../system/disk'
 
 module PuppetX
   module Galera
@@ -26,7 +27,6 @@ module PuppetX
         BEGUN = 'galera-snapshot-begun'
         STAGING = '.galera-snapshot'
         INSTALL_TIMEOUT = 300
-        SYNC_TIMEOUT = 600
         BACKUP_INFO = %w[xtrabackup_checkpoints mariadb_backup_checkpoints].freeze
         # Written by the first server that runs on a directory, and not while it is made.
         USED = 'multi-master.info'
@@ -218,8 +218,7 @@ module PuppetX
         end
 
         def finish(about, contents)
-          result = Command.run('sync', '--file-system', @datadir.path, timeout: SYNC_TIMEOUT)
-          raise Puppet::Error, "cannot sync #{@datadir.path}: #{result.complaint}" unless result.ok?
+          Disk.sync(@datadir.path)
 
           @datadir.leave_witness(about['sha256'], owner)
           beginning = Beginning.new(datadir: @datadir, state: @state)

@@ -1,31 +1,34 @@
 # frozen_string_literal: true
 
-require_relative 'command'
 require_relative 'advised_error'
+require_relative 'command'
 
 module PuppetX
   module Galera
-    module Backup
-      # The room on a file system that the running server may need, too.
-      module Disk
-        # A tenth stays free, or 10 GB if that is less.
-        RESERVE = 0.1
-        LARGEST_RESERVE = 10**10
+    # The room on a file system that the running server may need, too.
+    module Disk
+      # A tenth stays free, or 10 GB if that is less.
+      RESERVE = 0.1
+      LARGEST_RESERVE = 10_000_000_000
+      SYNC_TIMEOUT = 3600
 
-        module_function
+      # In bytes; negative if the reserve is in use.
+      def self.room(path)
+        result = Command.run('stat', '--file-system', '--format=%S %b %a', '--', path)
+        raise AdvisedError, "cannot find the free space of #{path}: #{result.complaint}" unless result.ok?
 
-        # In bytes; negative if the reserve is in use.
-        def room(path)
-          result = Command.run('stat', '--file-system', '--format=%S %b %a', '--', path)
-          raise AdvisedError, "cannot find the free space of #{path}: #{result.complaint}" unless result.ok?
+        block, total, free = result.out.split
+        (block.to_i * free.to_i) - [(block.to_i * total.to_i * RESERVE).to_i, LARGEST_RESERVE].min.to_i
+      end
 
-          block, total, free = result.out.split.map(&:to_i)
-          (block * free) - [block * total * RESERVE, LARGEST_RESERVE].min
-        end
+      def self.check(path)
+        raise AdvisedError.new("the disk of #{path} is nearly full", 'make room on it') if room(path).negative?
+      end
 
-        def check(path)
-          raise AdvisedError.new("the disk of #{path} is nearly full", 'make room on it') if room(path).negative?
-        end
+      # Returns when everything on the file system of +path+ is on disk.
+      def self.sync(path)
+        result = Command.run('sync', '--file-system', path, timeout: SYNC_TIMEOUT)
+        raise AdvisedError, "cannot sync #{path}: #{result.complaint}" unless result.ok?
       end
     end
   end

@@ -7,7 +7,6 @@ module PuppetX
   module Galera
     # Reads the values of command-line options, for classes that have them in @options.
     module OptionValues
-      SECONDS = { '' => 1, 's' => 1, 'm' => 60, 'h' => 3600, 'd' => 86_400 }.freeze
       TIME = /\A(\d{4})-(\d\d)-(\d\d)[T ]([01]\d|2[0-3]):[0-5]\d(:[0-5]\d)? ?(Z|UTC|[+-]\d\d:?\d\d)?\z/.freeze
 
       private
@@ -15,13 +14,6 @@ module PuppetX
       def refuse_with(word, *names)
         given = names.find { |name| @options[name] }
         raise ArgumentError, "--#{given.to_s.tr('_', '-')} cannot be combined with #{word}" if given
-      end
-
-      def seconds(flag, text)
-        number, unit = text.to_s.match(/\A(\d{1,9})([smhd]?)\z/)&.captures
-        raise ArgumentError, "#{flag} must be a duration such as 90s, 30m, 4h or 2d, not #{text.inspect}" unless number
-
-        Integer(number, 10) * SECONDS.fetch(unit)
       end
 
       # Time.parse alone accepts nearly anything, and turns 30 February into March.

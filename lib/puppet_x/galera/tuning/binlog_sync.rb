@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../mariadb/option_files'
+require_relative '../mariadb/option'
 
 module PuppetX
   module Galera
@@ -21,7 +21,7 @@ module PuppetX
       # Whether an option file or an argument has another value, in any group that the server reads.
       def set_by_user?
         (@server.options - [DEFAULT]).any? do |option|
-          name = OptionFiles.canonical(option.delete_prefix('--')).sub(/\A(?:loose_)+/, '')
+          name = Option.new(option).name
           name.start_with?(SHORTEST) && NAME.start_with?(name)
         end
       end

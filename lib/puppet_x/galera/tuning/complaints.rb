@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../mariadb/option_files'
 require_relative '../mariadb/refused_settings'
+require_relative '../mariadb/option'
 
 module PuppetX
   module Galera
@@ -37,7 +37,7 @@ module PuppetX
         # Of changed settings that the server would take with another value
         def warnings
           @help.result.err.scan(ADJUSTED).uniq.filter_map do |name, how|
-            key = @changed.find { |one| @help.reads?(one) && @help.option(one) == OptionFiles.canonical(name) }
+            key = @changed.find { |one| @help.reads?(one) && @help.option(one) == Option.new(name).spelling }
             "mariadbd uses another value for #{name_of(key)}#{": #{how.strip}" unless @secret.include?(key)}" if key
           end
         end
@@ -58,7 +58,7 @@ module PuppetX
 
         # Some errors name no setting, such as that about an unknown collation.
         def subject(faults)
-          quoted = faults.join.scan(/'(?:--)?([\w.-]+)(?=['=])/).flatten.map { |name| OptionFiles.canonical(name) }
+          quoted = faults.join.scan(/'(?:--)?([\w.-]+)(?=['=])/).flatten.map { |name| Option.new(name).spelling }
           named = @changed.select { |key| (spellings(key) & quoted).any? }
           return names(named) unless named.empty?
 
@@ -66,7 +66,7 @@ module PuppetX
         end
 
         def spellings(key)
-          [OptionFiles.canonical(name_of(key)).sub(OptionFiles::PREFIXES, ''), OptionFiles.canonical(name_of(key)),
+          [Option.new(name_of(key)).stem, Option.new(name_of(key)).spelling,
            @help.option(key)]
         end
 

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../mariadb/option_files'
+require_relative '../mariadb/option'
 
 module PuppetX
   module Galera
@@ -34,12 +34,12 @@ module PuppetX
         # All names, also of options without a value in the table
         def options
           @options ||= result.out.scan(/^  (?:-\S(?:\[\S+\])?, )?--([\w-]+)/).flatten
-                             .map { |name| OptionFiles.canonical(name) } | values.keys
+                             .map { |name| Option.new(name).spelling } | values.keys
         end
 
         # The option that a key sets, however it is spelt or abbreviated; nil if there is none.
         def option(key)
-          name = OptionFiles.canonical(key.split('/').last).sub(/\A(?:loose_)+/, '')
+          name = Option.new(key.split('/').last).name
           spellings = [name, name.sub(SWITCH, '')].uniq
           spellings.find { |one| options.include?(one) } || spellings.filter_map { |one| completed(one) }.first
         end
@@ -71,7 +71,7 @@ module PuppetX
         # A value can have blanks at its ends, and line breaks.
         def parse(rows, width)
           rows.split(/\n(?=(?=[\w-]+ )[\w -]{#{width - 1}} )/).to_h do |row|
-            [OptionFiles.canonical(row[0, width]), row[width..].to_s]
+            [Option.new(row[0, width]).spelling, row[width..].to_s]
           end
         end
       end

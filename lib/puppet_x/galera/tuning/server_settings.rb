@@ -5,6 +5,7 @@ require_relative '../mariadb/option_files'
 require_relative '../mariadb/refused_settings'
 require_relative '../mariadb/server'
 require_relative '../mariadb/server_command'
+require_relative '../mariadb/option'
 
 module PuppetX
   module Galera
@@ -78,7 +79,7 @@ module PuppetX
         return complaint(result) if table.nil? || result.err.lines.any? { |line| line.match?(LEFT_OUT) }
 
         settings = table.lines.grep_v(PLUGIN).to_h { |line| line.chomp.split(/\s+/, 2) }
-                        .transform_keys { |name| OptionFiles.canonical(name) }
+                        .transform_keys { |name| Option.new(name).spelling }
         settings['default_storage_engine'] = 'InnoDB' if settings['default_storage_engine'].to_s.casecmp?('innodb')
         Answer.new(settings: settings, files: ServerCommand.first_files(result),
                    groups: result.out[/groups are read:(.*)/, 1].to_s.downcase.split)
@@ -180,7 +181,7 @@ module PuppetX
         later = files.later_than(@file, name, found.groups, known)
         return "it is overridden in #{later.join(' and ')}" unless later.empty?
 
-        argument = @command.arguments.find { |one| files.means?(OptionFiles.canonical(one[2..].to_s), name, known) }
+        argument = @command.arguments.find { |one| files.means?(Option.new(one).spelling, name, known) }
         "#{@service}.service overrides it with #{argument ? "the argument #{argument}" : 'its arguments'}"
       end
     end

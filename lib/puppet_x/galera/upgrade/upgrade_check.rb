@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../mariadb/option_files'
 require_relative '../mariadb/release'
+require_relative '../mariadb/option'
 
 module PuppetX
   module Galera
@@ -30,7 +30,7 @@ module PuppetX
         @from = from
         @to = to
         @oldest = [from, *others].min
-        @options = options.to_h { |one| [OptionFiles.canonical(one.delete_prefix('--')), one.split('=', 2)[1]] }
+        @options = options.map { |one| Option.new(one) }
       end
 
       # Each with its cause and the way out
@@ -63,13 +63,13 @@ module PuppetX
       # With the prefix `loose_` an unknown setting is no error.
       def removed_settings
         removed = REMOVED.select { |release, _| crosses?(Release.parse(release)) }.values.flatten
-        @options.keys.select { |name| removed.include?(name.sub(/\A(skip|disable|enable|maximum)_/, '')) }.map do |name|
+        @options.reject(&:loose?).select { |option| removed.include?(option.stem) }.map(&:spelling).uniq.map do |name|
           "MariaDB #{@to} does not start with the setting #{name}: remove it from override_options or your option files"
         end
       end
 
       def unclean_shutdown
-        return unless @options['innodb_fast_shutdown'] == '2'
+        return unless @options.reverse.find { |option| option.name == 'innodb_fast_shutdown' }&.value == '2'
 
         'with innodb_fast_shutdown = 2 the server stops as in a crash, and an upgrade needs a clean stop: set it to 1'
       end
@@ -82,7 +82,7 @@ module PuppetX
       end
 
       def collations
-        return if !crosses?(NEW_COLLATIONS) || @options.keys.grep(/\A(loose_)?character_set_collations\z/).any?
+        return if !crosses?(NEW_COLLATIONS) || @options.any? { |option| option.name == 'character_set_collations' }
 
         "MariaDB #{@to} has other default collations than #{@from}: a table that is created while members have both " \
           'releases can differ between them. Change no schemas until all are upgraded'

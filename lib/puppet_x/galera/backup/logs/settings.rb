@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'zlib'
-require_relative '../../mariadb/option_files'
+require_relative '../../mariadb/option'
 
 module PuppetX
   module Galera
@@ -59,8 +59,8 @@ module PuppetX
           end
 
           def setting(name, value = 'ON')
-            plain = OptionFiles.canonical(name.to_s).sub(/\A(loose_)+/, '')
-            [plain.sub(OptionFiles::PREFIXES, ''), plain.start_with?('skip_', 'disable_') ? 'OFF' : value.to_s]
+            option = Option.new(name.to_s)
+            [option.stem, option.off? ? 'OFF' : value.to_s]
           end
         end
       end

@@ -1,0 +1,39 @@
+# frozen_string_literal: true
+
+module PuppetX
+  module Galera
+    # One option of MariaDB, as an argument (`--Loose-skip-log-bin=1`) or a line of an option file spells it.
+    class Option
+      PREFIXES = /\A(?:(?:loose|skip|disable|enable|maximum)_)+/.freeze
+
+      # In lower case, with underscores, and with all its prefixes.
+      attr_reader :spelling
+      # nil without '='.
+      attr_reader :value
+
+      def initialize(text)
+        @spelling = text.delete_prefix('--').sub(/[=#].*/m, '').strip.downcase.tr('-', '_')
+        @value = text.split('=', 2)[1]
+      end
+
+      # Without `loose_`, which only makes an unknown option no error.
+      def name
+        spelling.sub(/\A(?:loose_)+/, '')
+      end
+
+      # Without any prefix. Some options have one in their own name, such as skip_name_resolve.
+      def stem
+        spelling.sub(PREFIXES, '')
+      end
+
+      def loose?
+        name != spelling
+      end
+
+      # Whether a prefix switches it off.
+      def off?
+        name.start_with?('skip_', 'disable_')
+      end
+    end
+  end
+end
