@@ -1,0 +1,34 @@
+# frozen_string_literal: true
+
+require 'open3'
+require 'stringio'
+require 'tmpdir'
+require_relative '../../tools/lib/full_tests'
+
+RSpec.describe FullTests do
+  let(:folder) { Dir.mktmpdir }
+  let(:out) { StringIO.new }
+  let(:commands) { [['sh', '-c', "echo ran >> #{folder}/count"], ['test', '-e', "#{folder}/fixed"]] }
+
+  after { FileUtils.rm_rf(folder) }
+
+  def tests(commit = 'a')
+    described_class.new(commands, folder: "#{folder}/results", commit: commit, out: out)
+  end
+
+  it 'lists what has not passed, continues with that alone, and starts over on request' do
+    expect(tests.tap(&:run).report).to be false
+    expect(out.string).to match(/^not passed yet: test -e \S+ \(see \S+\.log\)\n1 passed, 1 failed\n\z/)
+
+    FileUtils.touch("#{folder}/fixed")
+    expect(tests('b').tap(&:run).report).to be true
+    expect([File.read("#{folder}/count"), out.string]).to match(["ran\n", /^1 passed on an earlier commit/])
+
+    expect(tests.tap(&:forget).report).to be false
+  end
+
+  it 'has a command for every check of the project, and all scenarios' do
+    listed, errors, = Open3.capture3(File.expand_path('../../run-tests', __dir__), 'full', '--list')
+    expect([errors, listed.lines.last.scan(/\d+/).sum(&:to_i)]).to match(['', be > 200])
+  end
+end

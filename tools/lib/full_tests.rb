@@ -1,0 +1,59 @@
+# frozen_string_literal: true
+
+require 'fileutils'
+
+# Runs commands that take hours together, and records each that passes, so that a later run continues with the rest.
+class FullTests
+  # +commands+: arrays of arguments. +folder+: for the record and the logs. +commit+: of the code under test.
+  def initialize(commands, folder:, commit:, out: $stdout)
+    @commands = commands
+    @folder = folder
+    @commit = commit
+    @out = out
+  end
+
+  def forget
+    FileUtils.rm_rf(@folder)
+  end
+
+  def run
+    FileUtils.mkdir_p(@folder)
+    remaining.each do |command|
+      passed = system(*command, in: File::NULL, %i[out err] => [log_of(command), 'w'])
+      File.write(record, "#{@commit} #{command.join(' ')}\n", mode: 'a') if passed
+      @out.puts "#{passed ? 'passed' : 'FAILED'}  #{command.join(' ')}"
+    end
+  end
+
+  # Returns whether all have passed.
+  def report
+    remaining.each do |command|
+      log = log_of(command)
+      @out.puts "not passed yet: #{command.join(' ')}#{" (see #{log})" if File.exist?(log)}"
+    end
+    earlier = passed.count { |_, commit| commit != @commit }
+    @out.puts "#{earlier} passed on an earlier commit; --restart forgets all results" if earlier.positive?
+    @out.puts "#{@commands.size - remaining.size} passed, #{remaining.size} failed"
+    remaining.empty?
+  end
+
+  private
+
+  def record
+    File.join(@folder, 'passed')
+  end
+
+  def log_of(command)
+    File.join(@folder, "#{command.join(' ').gsub(/[^\w.]+/, '-')}.log")
+  end
+
+  # By command line, the commit
+  def passed
+    File.exist?(record) ? File.readlines(record, chomp: true).to_h { |line| line.split(' ', 2).reverse } : {}
+  end
+
+  def remaining
+    done = passed
+    @commands.reject { |command| done.key?(command.join(' ')) }
+  end
+end
