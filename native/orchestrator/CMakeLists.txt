@@ -15,8 +15,8 @@ find_path(LIBPQ_INCLUDE_DIR libpq-fe.h PATHS /usr/include/postgresql PATH_SUFFIX
 plan_layer(orchestrator_postgres
   SOURCES store/postgres/connection.cc store/postgres/database.cc store/postgres/libpq.cc store/postgres/parameters.cc
           store/postgres/rows.cc store/postgres/schema.cc store/postgres/servers.cc store/postgres/store.cc
-          standby/campaign.cc standby/election.cc standby/switchover.cc
-  DEPENDS orchestrator_sqlite)
+          standby/campaign.cc standby/declaration_set.cc standby/election.cc standby/switchover.cc
+  DEPENDS orchestrator orchestrator_sqlite)
 # GCC 12 mixes up the alternatives of a Result that holds a unique_ptr, when it inlines its destructor.
 set_source_files_properties(store/postgres/servers.cc standby/campaign.cc
   PROPERTIES COMPILE_OPTIONS $<$<CXX_COMPILER_ID:GNU>:-Wno-free-nonheap-object>)
@@ -64,8 +64,7 @@ plan_layer(orchestrator_config
 find_library(SYSTEMD systemd REQUIRED)   # the shared one: the daemon is for hosts that systemd runs
 plan_layer(orchestrator_daemon
   SOURCES commands/backup.cc commands/common.cc commands/move_store.cc daemon.cc log_sink.cc notify.cc
-          standby/declaration_set.cc tenure/tenure.cc
-          tenure/postgres.cc tenure/sqlite.cc witness.cc
+          tenure/tenure.cc tenure/postgres.cc tenure/sqlite.cc witness.cc
   DEPENDS orchestrator_config orchestrator_postgres zones
   SYSTEM ${SYSTEMD})
 
