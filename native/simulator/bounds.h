@@ -25,6 +25,7 @@ struct Bounds {
   std::uint8_t transfers = 0;                        // a server joins by a full state transfer that takes a while
   std::uint8_t votes = 0;                            // Galera finds a member inconsistent, which may have no room for a copy
   std::uint8_t rebuilds = 0;                         // an operator rebuilds a member
+  std::uint8_t swaps = 0;                            // an operator restores all members, and may cancel that; a job or a swap may fail
   std::uint8_t maintenances = 0;                     // an operator puts a member into maintenance, and may end that
   std::uint8_t stops = 0;                            // an operator stops the cluster, and may start it again
   std::uint8_t restarts = 0;                         // an operator orders a rolling restart or reboot, and may cancel it
@@ -41,14 +42,14 @@ struct Bounds {
   // members are all off.
   std::uint8_t formed = 0;
 
-  [[nodiscard]] bool any_planned_work() const { return maintenances + stops + restarts + rebuilds > 0; }
+  [[nodiscard]] bool any_planned_work() const { return maintenances + stops + restarts + rebuilds + swaps > 0; }
   [[nodiscard]] bool any_emergency() const { return lines + emergencies + joins > 0; }
   [[nodiscard]] bool any_trouble() const {
     return outages + cuts + exclusions + losses + disks + forgets + ddls + splits + restores + kills + transfers + votes + breaks + rows > 0 || any_planned_work() ||
            any_emergency();
   }
   // By their names.
-  [[nodiscard]] std::array<std::pair<std::string_view, std::uint8_t>, 27> all() const;
+  [[nodiscard]] std::array<std::pair<std::string_view, std::uint8_t>, 28> all() const;
   [[nodiscard]] std::uint8_t* find(std::string_view name);
 };
 

@@ -16,7 +16,7 @@ constexpr std::size_t kLooks = 12;                   // in one run, a second apa
 constexpr std::size_t kRemembered = 150'000'000;     // states with a way out, 3 GB; forgetting them only costs time
 
 // What can be done comes before waiting.
-constexpr std::array kDeeds{Kind::power_on, Kind::start_over, Kind::tell, Kind::hear, Kind::go_on, Kind::apply};
+constexpr std::array kDeeds{Kind::power_on, Kind::start_over, Kind::tell, Kind::hear, Kind::go_on, Kind::apply, Kind::finish_job};
 
 std::optional<Move> find(const std::vector<Move>& moves, Kind kind) {
   const auto found = std::find_if(moves.begin(), moves.end(), [kind](const Move& one) { return one.kind == kind; });
@@ -87,6 +87,7 @@ bool Calm::whole(const WorldState& state) const {
     const WorldState::Member& one = state.members.at(i);
     if (Servers::has(off, i)) continue;
     if (!one.known || one.told != 0 || orders.is_to_restart(i)) return false;
+    if (Servers::has(orders.restoring, i) || state.servers.of(i).job.is_open()) return false;
     if (Servers::has(orders.out(), i) ? !Servers::has(orders.confirmed, i) : state.servers.of(i).drained) return false;
   }
   const auto all = static_cast<Members>(state.servers.all() & ~gone_ & ~orders.out());

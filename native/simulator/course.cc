@@ -12,10 +12,10 @@ namespace {
 
 using explore::Fault;
 
-constexpr std::array<std::string_view, 35> kMoves{"begin_run", "hear", "apply",     "wait",       "end_run", "power_on",   "go_on",     "tell",      "write",
+constexpr std::array<std::string_view, 38> kMoves{"begin_run", "hear", "apply",     "wait",       "end_run", "power_on",   "go_on",     "tell",      "write",
                                                   "catch_up",  "outage", "cut",     "cut_after",  "cut_within", "exclude", "lose_store", "lose_disk", "start_over", "forget",
-                                                  "ddl", "split", "restore", "end_server", "slow_transfer", "vote",
-                                                  "maintenance", "end_maintenance", "stop", "start", "restart", "cancel_restart", "rebuild",
+                                                  "ddl", "split", "restore", "end_server", "slow_transfer", "vote", "finish_job",
+                                                  "maintenance", "end_maintenance", "stop", "start", "restart", "cancel_restart", "rebuild", "restore_all", "cancel_restore",
                                                   "prepare", "emergency_start", "emergency_join"};
 
 std::vector<std::string_view> words_of(std::string_view line) {

@@ -21,7 +21,7 @@ constexpr std::string_view kUsage = R"(plan-simulator --explore: every course of
 
   plan-simulator --explore [--members N] [--formed 1] [--outages N] [--cuts N] [--exclusions N] [--losses N]
                  [--disks N] [--forgets N] [--ddls N] [--splits N] [--restores N] [--kills N] [--transfers N]
-                 [--votes N] [--rebuilds N]
+                 [--votes N] [--rebuilds N] [--swaps N]
                  [--maintenances N] [--stops N] [--restarts N] [--lines N] [--emergencies N] [--joins N]
                  [--breaks N] [--delays N] [--surprises N] [--pauses N] [--rows N] [--runs N] [--minutes N] [--states N] [--findings N] [--save PREFIX] [--compare 1] [--orders 1] [--module DIR]
   plan-simulator --explore --replay FILE [--module DIR]
@@ -39,6 +39,7 @@ constexpr std::string_view kUsage = R"(plan-simulator --explore: every course of
   --ddls N        power fails everywhere during DDL, which all members or only one have begun (default 0)
   --votes N       Galera finds a member inconsistent, which may have no room for a copy (default 0)
   --rebuilds N    an operator rebuilds a member (default 0)
+  --swaps N       an operator restores all members, and may cancel that; a job or a swap may fail (default 0)
   --splits N      a cut-off member of three is made Primary with pc.bootstrap, takes a row and loses power (default 0)
   --restores N    all servers are stopped, and a backup is restored on one (default 0)
   --kills N       a server is stopped, is killed or leaves the cluster, and its machine stays up (default 0)

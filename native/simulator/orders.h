@@ -21,9 +21,11 @@ struct Orders {
   // Planned work must leave half of so many members running. It only decreases, because a member may still carry out an
   // order that has ended; 0 once all were ordered to stop.
   std::uint8_t members = 0;
+  Members restoring = 0;  // their last outlook has a restore, which stops and starts the cluster by itself
 
   void exclude(std::size_t i) {
     confirmed &= static_cast<Members>(~Servers::only(i));
+    restoring &= static_cast<Members>(~Servers::only(i));
     sent.at(i) = 0;
     if (members > 0) --members;
   }
@@ -38,7 +40,7 @@ struct Orders {
   }
   [[nodiscard]] Members out() const { return maintenance | stop; }  // who has to stay stopped
   [[nodiscard]] bool is_to_restart(std::size_t i) const { return sent.at(i) != 0 && !Servers::has(out(), i); }
-  [[nodiscard]] bool any() const { return out() != 0 || sent != decltype(sent){}; }
+  [[nodiscard]] bool any() const { return out() != 0 || restoring != 0 || sent != decltype(sent){}; }
 };
 
 }  // namespace plan::simulator

@@ -45,12 +45,18 @@ std::uint32_t Providers::apply(Servers& servers, const std::vector<Value>& resou
 Value Providers::observe(Servers& servers, std::size_t i, Name run) const {
   const Value seen = servers.observe(i, run);
   const Server& one = servers.of(i);
-  if (one.emergency == 0 && one.verdict == Server::Verdict::none && one.rebuilt == 0) return seen;
+  if (one.emergency == 0 && one.verdict == Server::Verdict::none && one.rebuilt == 0 && one.job.id == 0 && one.origin == 0) return seen;
   values::HashBuilder data;
   for (const values::HashEntry& entry : seen.as_hash().entries) data.set(entry.key, entry.value);
   if (one.emergency != 0) data.set("emergency", emergencies_.at(one.emergency - 1U));
   if (one.verdict != Server::Verdict::none) data.set("verdict", Value::string(one.verdict == Server::Verdict::tied ? "tied" : "outvoted"));
   if (one.rebuilt != 0) data.set("rebuilt", Value::string(rebuilds_.at(one.rebuilt)));
+  if (one.has_swapped_data()) data.set("snapshot", Value::string("sha256-of-restore-" + std::to_string(one.origin)));
+  if (one.job.id != 0) {
+    constexpr std::array kStates{"", "running", "interrupted", "done", "failed", "cancelled", "swapped"};
+    const Value state = Value::string(kStates.at(static_cast<std::size_t>(one.job.state)));
+    data.set("restore", values::HashBuilder().set("id", Value::string(std::to_string(one.job.id))).set("state", state).build());
+  }
   return data.build();
 }
 
@@ -123,6 +129,9 @@ Servers::Result Providers::apply_one(Servers& servers, const values::ResourceObj
   if (resource.type == "Galera_member") {
     return servers.join(i, text("restart") == "true", text("full_transfer") == "true", node, gate_of(text("keep"), text("rebuild")));
   }
+  const auto id = [&text] { return static_cast<std::uint8_t>(std::stoul(text("id"))); };
+  if (resource.type == "Galera_job") return text("ensure") == "cancelled" ? servers.cancel_job(i, id()) : servers.start_job(i, id());
+  if (resource.type == "Galera_swap") return servers.swap_data(i, id());
   const auto members = [&text] { return static_cast<std::size_t>(std::stoul(text("members"))); };
   const bool outdated = !text("run").empty() && text("run") != run.text(Thing::run);
   if (resource.type == "Galera_drain") {

@@ -178,6 +178,7 @@ void Servers::be_born(std::size_t i, bool new_history) {
   left_out_ &= static_cast<Members>(~only(i));
   if (component() != 0) wrong("a second cluster is started beside one that runs");
   if (one.interrupted && !(new_history && one.history != 0)) wrong("the cluster is started from an interrupted transfer");
+  check_origin(i);
   one.own_seqno = one.seqno;
   count_start(i);
   if (one.history == 0) {
@@ -199,7 +200,7 @@ void Servers::be_born(std::size_t i, bool new_history) {
   }
   if (one.gives_up_all) one.rebuilt = 0;
   one.verdict = Server::Verdict::none;
-  one.last_copy = one.gives_up_all = one.in_ddl = one.forced = one.restored = one.wanted = one.interrupted = false;
+  one.chosen_to_start = one.last_copy = one.gives_up_all = one.in_ddl = one.forced = one.restored = one.wanted = one.interrupted = false;
   enter(i, only(i));
 }
 
@@ -312,7 +313,7 @@ void Servers::begin_transfer(std::size_t i) {
   one.phase = Server::Phase::receiving;
   one.interrupted = true;
   one.emptied = std::exchange(transfer_, Transfer::instant) == Transfer::mariabackup || one.emptied;
-  one.history = 0;
+  one.history = one.origin = 0;
   one.seqno = -1;
   one.other_rows = one.in_ddl = one.restored = false;
   one.own_seqno = -1;
@@ -329,6 +330,7 @@ void Servers::finish_join(std::size_t i) {
   unchecked_ &= static_cast<Members>(~only(i));
   left_out_ &= static_cast<Members>(~only(i));
   one.history = donor.history;
+  one.origin = donor.origin;
   one.started_by = donor.started_by;
   one.synced_as = {};
   one.seqno = acknowledged_;
@@ -409,6 +411,7 @@ void Servers::lose_power(Members whom) {
   crash(whom);
   for (std::size_t i = 0; i < size_; ++i) {
     if (!has(whom, i)) continue;
+    if (all_[i].job.state == RestoreJob::State::running) all_[i].job.state = RestoreJob::State::interrupted;
     all_[i].up = false;
     all_[i].boot = {};
   }
@@ -475,7 +478,7 @@ void Servers::restore(std::size_t i, bool with_traces) {
 void Servers::make_empty(std::size_t i) {
   stop(i);
   Server& one = all_[i];
-  one.history = 0;
+  one.history = one.origin = 0;
   one.seqno = one.own_seqno = -1;
   one.last_view = 0;
   one.other_rows = one.gives_up_all = one.in_ddl = one.forced = one.restored = one.wanted = one.interrupted = false;
@@ -490,6 +493,7 @@ void Servers::be_reported(std::size_t i, bool too_late) {
 }
 
 void Servers::be_forgotten() {
+  took_risks_ = took_risks_ || served_ != 0 || any_swapped_data();      // only an operator knows which data is wanted
   known_ = 0;
   start_is_reported_ = false;
   if (component() == 0) acknowledged_ = std::min(acknowledged_, std::max(std::int8_t{0}, newest(0xff)));
@@ -511,6 +515,7 @@ void Servers::give_up(std::size_t i) {
 void Servers::accept_loss_for(std::size_t i) {
   given_up_ |= static_cast<std::uint8_t>(1U << all_[i].history);
   acknowledged_ = std::max(std::int8_t{0}, all_[i].seqno);
+  all_[i].chosen_to_start = served_ != 0;
 }
 
 void Servers::accept_risks(std::size_t i, Members unchecked, Members lost) {
@@ -553,11 +558,12 @@ void Servers::write(Key& key) const {
     const Server& one = all_[i];
     key.put(static_cast<std::uint8_t>(one.installed | one.released << 1 | one.gives_up_all << 2 | one.other_rows << 3 | one.up << 4 | one.given_up << 5),
             static_cast<std::uint8_t>(one.in_ddl | one.forced << 1 | one.restored << 2 | one.wanted << 3 | one.interrupted << 4 | one.emptied << 5 | one.drained << 6),
-            static_cast<std::uint8_t>(one.last_copy | one.no_room << 1 | one.chosen << 2 | one.may_discard << 3), one.verdict, one.rebuilt,
+            static_cast<std::uint8_t>(one.last_copy | one.no_room << 1 | one.chosen << 2 | one.may_discard << 3 | one.job.cannot_swap << 4 | one.chosen_to_start << 5),
+            one.verdict, one.rebuilt, one.job.id, one.job.state, one.origin,
             one.starts, one.phase, one.history, one.seqno, one.own_seqno, one.peers, one.last_view, one.config, one.grant, one.emergency,
             one.disk, one.synced_as, one.node, one.started_by, one.boot, one.companions);
   }
-  key.put(view_, births_, given_up_, acknowledged_, wrote_, known_, transfer_, unchecked_, left_out_, emergency_starts_, static_cast<std::uint8_t>((start_is_reported_ && unchecked_ != 0) | split_ << 1 | took_risks_ << 2));
+  key.put(view_, births_, served_, given_up_, acknowledged_, wrote_, known_, transfer_, unchecked_, left_out_, emergency_starts_, static_cast<std::uint8_t>((start_is_reported_ && unchecked_ != 0) | split_ << 1 | took_risks_ << 2));
 }
 
 std::string Servers::describe(std::size_t i) const {
@@ -571,6 +577,7 @@ std::string Servers::describe(std::size_t i) const {
                      : one.released                           ? "is stopped"
                                                               : "is held";
   if (one.drained) text += ", drained";
+  if (one.has_swapped_data()) return text + ", restored data";
   return text + (one.history == 0 ? ", no data" : ", data " + std::to_string(one.history) + ":" + std::to_string(one.seqno));
 }
 

@@ -18,6 +18,16 @@ namespace plan::simulator {
 
 using Members = std::uint8_t;                        // a bit for each
 
+// A member's last job for `puppet galera restore`.
+struct RestoreJob {
+  enum class State : std::uint8_t { none, running, interrupted, done, failed, cancelled, swapped };
+  std::uint8_t id = 0;
+  State state = State::none;
+  bool cannot_swap = false;
+
+  [[nodiscard]] bool is_open() const { return state == State::running || state == State::interrupted || state == State::done; }
+};
+
 struct Server {
   enum class Phase : std::uint8_t { stopped, starting, receiving, running, disconnected };      // receiving: a full state transfer
   // on its disk
@@ -38,6 +48,9 @@ struct Server {
   bool no_room = false;                              // for a copy
   bool chosen = false, may_discard = false;          // an operator has ordered a rebuild; one without a copy
   std::uint8_t rebuilt = 0;                          // the id of its last rebuild, by its number in Providers
+  RestoreJob job;
+  std::uint8_t origin = 0;                           // the id of the restore that its data comes from; 0: none
+  bool chosen_to_start = false;                      // an operator has named it in `bootstrap`, after a restore
   std::uint8_t starts = 0;                           // of its server, if they are counted
   std::uint8_t history = 0;                          // its state UUID, by number; 0: none
   std::int8_t seqno = -1;
@@ -55,6 +68,7 @@ struct Server {
 
   // The unit is enabled, and nothing holds it.
   [[nodiscard]] bool starts_at_boot() const { return installed && released && config != 0 && !forced && verdict == Verdict::none; }
+  [[nodiscard]] bool has_swapped_data() const { return origin != 0 && history == 0; }
   [[nodiscard]] bool joins() const { return phase == Phase::starting || phase == Phase::receiving; }
 };
 
@@ -101,6 +115,9 @@ class Servers {
   Result stop_and_hold(std::size_t i, std::size_t members);
   Result reboot(std::size_t i, std::size_t members);       // the machine is off afterwards
   Result take_clients(std::size_t i);
+  Result start_job(std::size_t i, std::uint8_t id);
+  Result cancel_job(std::size_t i, std::uint8_t id);
+  Result swap_data(std::size_t i, std::uint8_t id);
 
   // ---- what happens
   void lose_power(Members whom);                     // at one instant
@@ -114,6 +131,8 @@ class Servers {
   void begin_ddl(Members whom);                      // just before the power fails
   void force_primary(std::size_t i);                 // as it is found afterwards: it was Primary alone, and took a row
   void restore(std::size_t i, bool with_traces);     // stops all servers first
+  enum class JobEnd : std::uint8_t { done, failed, cannot_swap };
+  void finish_job(std::size_t i, JobEnd end);
   void vote_out(std::size_t i, bool has_room);
   void report_tie(Members parked);                   // the cluster knows that these may have the loser's rows
   void allow_replacement(std::size_t i, bool discard);
@@ -174,6 +193,8 @@ class Servers {
   void enter(std::size_t i, Members view);
   [[nodiscard]] bool gate_refuses(std::size_t i, bool full_transfer, const Gate& gate) const;
   void pass_gate(std::size_t i, bool full_transfer, const Gate& gate);
+  [[nodiscard]] bool any_swapped_data() const;
+  void check_origin(std::size_t i);                  // of the data with which the cluster is about to start
   void heal();
   void take_data(std::size_t i);
   void begin_transfer(std::size_t i);
@@ -191,6 +212,7 @@ class Servers {
   std::uint8_t size_;
   Members view_ = 0;                                 // of the last Primary component
   std::uint8_t births_ = 0;
+  std::uint8_t served_ = 0;                          // the origin of the data that clients have seen last
   std::uint8_t given_up_ = 0;                        // histories whose data may be replaced, a bit for each
   std::int8_t acknowledged_ = 0;                     // the newest row
   bool wrote_ = false;                               // since the component changed

@@ -48,6 +48,7 @@ void SmallWorld::add_moves_of(const WorldState& state, std::uint8_t i, std::vect
     return;
   }
   if (server.joins()) all.push_back({Kind::go_on, i});
+  if (server.job.state == RestoreJob::State::running) all.insert(all.end(), {{Kind::finish_job, i}, {Kind::finish_job, i, 1}, {Kind::finish_job, i, 2}});
   if (one.run.empty()) {
     if (state.left.runs == 0 || one.runs < state.left.runs) all.push_back({Kind::begin_run, i});
     return;
@@ -116,7 +117,7 @@ bool SmallWorld::is_prompt(const WorldState& state, const Move& move) const {
   const auto& resources = members_[move.member]->of(state.members.at(move.member).process).unsynced.front().resources;
   return std::none_of(resources.begin(), resources.end(), [](const Value& wanted) {
     const std::string& type = wanted.as_resource().type;
-    return type == "Galera_bootstrap" || type == "Galera_member" || type == "Galera_stop" || type == "Galera_reboot" ||
+    return type == "Galera_bootstrap" || type == "Galera_member" || type == "Galera_stop" || type == "Galera_reboot" || type == "Galera_swap" ||
            (type == "Galera_drain" && wanted.as_resource().title != "end");
   });
 }

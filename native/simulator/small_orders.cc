@@ -15,6 +15,20 @@ const Value* field(const Value* hash, std::string_view name) {
   return hash != nullptr && hash->is(values::Kind::hash) ? hash->as_hash().find(name) : nullptr;
 }
 
+Value restore_request(std::uint8_t variant) {
+  std::vector<Value> silent;
+  for (std::size_t i = 0; i < kMostMembers; ++i) {
+    if (Servers::has(variant, i)) silent.push_back(Value::string(Servers::certname(i)));
+  }
+  return HashBuilder()
+      .set("task", Value::string("restore"))
+      .set("id", Value::string(std::to_string(variant >> kMostMembers)))
+      .set("options", Value::string("{}"))
+      .set("unavailable", Value::array({}))
+      .set("silent", Value::array(std::move(silent)))
+      .build();
+}
+
 engine::Ordered command_of(const Move& move) {
   const auto request = [](const char* name, std::string_view text) {
     return HashBuilder().set(name, Value::string(text)).build();
@@ -30,6 +44,8 @@ engine::Ordered command_of(const Move& move) {
     return {"rebuild_requests", HashBuilder().set("member", Value::string(member)).set("discard", discard).build(),
             "operator"};
   }
+  if (move.kind == Kind::restore_all) return {"job_requests", restore_request(move.variant), "operator"};
+  if (move.kind == Kind::cancel_restore) return {"restore_cancellations", Value::boolean(true), "operator"};
   if (move.kind == Kind::end_maintenance) return {"maintenance_requests", request("member", member), "operator"};
   if (move.kind == Kind::restart)
     return {"restart_requests", request("task", move.variant == 0 ? "restart" : "reboot"), "operator"};
@@ -42,7 +58,9 @@ engine::Ordered command_of(const Move& move) {
 // What was ordered can be ended at any time; only new orders count against the bounds.
 void SmallWorld::add_commands(const WorldState& state, std::vector<Move>& all) const {
   const Orders& orders = state.orders;
+  auto restore = static_cast<std::uint8_t>(state.left.swaps << kMostMembers);
   for (std::uint8_t i = 0; i < bounds_.members; ++i) {
+    if (!state.servers.of(i).up) restore |= Servers::only(i);
     if (Servers::has(orders.maintenance, i))
       all.push_back({Kind::end_maintenance, i});
     else if (state.left.maintenances > 0)
@@ -54,6 +72,8 @@ void SmallWorld::add_commands(const WorldState& state, std::vector<Move>& all) c
     all.push_back({Kind::start});
   else if (state.left.stops > 0)
     all.push_back({Kind::stop});
+  if (state.left.swaps > 0) all.push_back({Kind::restore_all, 0, restore});
+  if (orders.restoring != 0) all.push_back({Kind::cancel_restore});
   if (state.left.restarts > 0) all.insert(all.end(), {{Kind::restart}, {Kind::restart, 0, 1}});
 }
 
@@ -79,6 +99,9 @@ bool SmallWorld::command(WorldState& state, const Move& move, std::vector<explor
     orders.stop = 0;
   } else if (move.kind == Kind::restart) {
     --state.left.restarts;
+  } else if (move.kind == Kind::restore_all) {
+    --state.left.swaps;
+    orders.members = 0;
   } else if (move.kind == Kind::rebuild) {
     if (state.left.rebuilds > 0) --state.left.rebuilds;
     state.servers.allow_replacement(move.member, move.variant != 0);
@@ -104,8 +127,12 @@ void SmallWorld::note_orders(WorldState& state, std::size_t i, Letter letter) {
       state.servers.report_tie(orders.maintenance & orders.confirmed);
     }
     if (message.name == "outlook") {
-      orders.sent.at(i) =
-          order_number(field(field(field(&message.value, "orders"), setups_[i].identity.certname), "id"));
+      const Value* order = field(field(&message.value, "orders"), setups_[i].identity.certname);
+      const bool restoring = field(field(&message.value, "restore"), "id") != nullptr;
+      if (Servers::has(orders.restoring, i) && order == nullptr && orders.stop != 0) orders.end_for(i);
+      orders.restoring = static_cast<Members>(restoring ? orders.restoring | Servers::only(i)
+                                                        : orders.restoring & ~Servers::only(i));
+      orders.sent.at(i) = restoring && !Servers::has(orders.out(), i) ? 0 : order_number(field(order, "id"));
     } else if (message.name == "reports" && Servers::has(orders.out(), i) && orders.sent.at(i) != 0 &&
                orders.sent.at(i) == order_number(field(field(&message.value, "emergency"), "order"))) {
       orders.end_for(i);
@@ -124,6 +151,8 @@ void SmallWorld::check_orders(const WorldState& before, const Move& move, const 
     if (runs && Servers::has(after.orders.confirmed, i) && !Servers::has(after.orders.overridden, i))
       wrong("a server runs although its member has confirmed that it stays stopped");
   }
+  if (after.orders.restoring != 0 && has_given_turn(after) && !has_given_turn(before))
+    wrong("a member gets the turn to restart during a restore");
   if (move.kind != Kind::apply || !before.servers.synced(move.member) || after.servers.synced(move.member)) return;
   const int rest = std::popcount(before.servers.component()) - 1;
   if (2 * rest < after.orders.members) wrong("planned work leaves fewer than half of the members running");

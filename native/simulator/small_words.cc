@@ -77,6 +77,9 @@ std::string SmallWorld::describe(const WorldState& before, const Move& move) con
     case Kind::slow_transfer: return std::string("the next server to join will take a while, with ") + (move.variant == 1 ? "rsync" : "mariabackup");
     case Kind::vote: return name + " is voted out" + (move.variant == 0 ? "" : ", and has no room for a copy");
     case Kind::rebuild: return "an operator rebuilds " + name + (move.variant == 0 ? "" : ", and gives up its data");
+    case Kind::finish_job: return name + std::array{" has prepared the restored data", "'s restore job fails", " has prepared the restored data, and will fail to swap"}.at(move.variant);
+    case Kind::restore_all: return "an operator restores the cluster";
+    case Kind::cancel_restore: return "an operator cancels the restore";
     case Kind::maintenance: return "an operator puts " + name + " into maintenance";
     case Kind::end_maintenance: return "an operator ends the maintenance of " + name;
     case Kind::stop: return "an operator stops the cluster";

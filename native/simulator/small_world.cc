@@ -187,6 +187,9 @@ WorldState SmallWorld::after(const WorldState& from, const Move& move, std::vect
       --state.left.votes;
       state.servers.vote_out(i, move.variant == 0);
       break;
+    case Kind::finish_job: state.servers.finish_job(i, static_cast<Servers::JobEnd>(move.variant)); break;
+    case Kind::restore_all:
+    case Kind::cancel_restore:
     case Kind::rebuild:
     case Kind::maintenance:
     case Kind::end_maintenance:

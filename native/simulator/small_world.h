@@ -27,7 +27,8 @@ namespace plan::simulator {
 struct Move {
   enum class Kind : std::uint8_t {
     begin_run, hear, apply, wait, end_run, power_on, go_on, tell, write, catch_up, outage, cut, cut_after, cut_within, exclude, lose_store, lose_disk, start_over, forget,
-    ddl, split, restore, end_server, slow_transfer, vote, maintenance, end_maintenance, stop, start, restart, cancel_restart, rebuild,
+    ddl, split, restore, end_server, slow_transfer, vote, finish_job, maintenance, end_maintenance, stop, start, restart, cancel_restart, rebuild,
+    restore_all, cancel_restore,                       // the variant: a bit for each member that is off, and above these the id
     prepare, emergency_start, emergency_join           // the variant: whose lines the operator gives, a bit for each
   };
   Kind kind;

@@ -1,5 +1,5 @@
 plan_test(simulator
-  SLOW Formation.Without* Formation.S1* Formation.OfFive WaysOut.* Exploration.ACluster* Exploration.AnExcluded* Mutants.Are*
+  SLOW Formation.Without* Formation.S1* Formation.OfFive WaysOut.* Exploration.ACluster* Exploration.AnExcluded* Exploration.S32* Mutants.Are*
   SOURCES conformance_test.cc explore_test.cc formation_test.cc operator_test.cc ways_out_test.cc world_test.cc
   DEPENDS simulator)
 
@@ -24,6 +24,7 @@ if(TARGET optimised_tests)
   plan_optimised_test(maintenance ${small_world} --maintenances 1 --outages 1 --rows 0)
   plan_optimised_test(votes ${small_world} --votes 1 --outages 1 --rows 0)
   plan_optimised_test(planned_stop ${small_world} --stops 1 --outages 0)
+  plan_optimised_test(restore plan-simulator --explore --formed 1 --runs 3 --surprises 0 --swaps 1 --outages 0 --rows 0)
   plan_optimised_test(emergency plan-simulator --explore --formed 3 --runs 1 --surprises 0 --outages 0 --rows 0 --lines 1 --emergencies 1)
   plan_optimised_test(mutants plan-simulator --explore --mutants native/simulator/mutants.yaml --states 40000)
 

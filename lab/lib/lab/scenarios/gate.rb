@@ -52,6 +52,17 @@ module Lab
       await_status(/you to choose between the data of db1/, /puppet galera rebuild cluster_1 db1/)
     end
 
+    # What does not fit goes to a page file, which Galera releases only later.
+    def overrun_gcache(donors)
+      number = ->(machine, name) { gate_sql(machine, "SHOW STATUS LIKE '#{name}'").split.last.to_i }
+      gate_sql(donors.first, 'CREATE TABLE gate.bulk (id INT PRIMARY KEY, text LONGTEXT)')
+      missed = number.call(donors.first, 'wsrep_last_committed')
+      Shell.wait_until('the gcache to lose what was missed', seconds: PLANNED_SECONDS) do
+        donors.each { |machine| gate_sql(machine, 'REPLACE gate.bulk VALUES (1, REPEAT(RAND(), 5000));' * 100) }
+        donors.all? { |machine| number.call(machine, 'wsrep_local_cached_downto') > missed }
+      end
+    end
+
     def without_room(machine)
       machine.run('sh', '-c', 'fallocate -l $(($(df --output=avail -B1 /var/lib | tail -n 1) - 400000000)) /var/filler')
       yield
@@ -147,8 +158,7 @@ module Lab
       expect Dir.glob('var/lib/mysql/{galera-local,.galera}*', base: member(3).disk).empty?, 'a restart has left files'
 
       member(3).run('systemctl', 'stop', Settings::MARIADB_UNIT)
-      filling = "INSERT INTO gate.bulk (text) VALUES (REPEAT('x', 500000));" * 30
-      gate_sql(member(1), "CREATE TABLE gate.bulk (id SERIAL PRIMARY KEY, text LONGTEXT); #{filling}")
+      overrun_gcache([member(1), member(2)])
       member(3).run('systemctl', 'start', Settings::MARIADB_UNIT)
       wait_until_restored
       expect_gate_rows 0

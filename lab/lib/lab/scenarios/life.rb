@@ -34,8 +34,8 @@ module Lab
 
     def start_in_emergency(ledger)
       grants = cluster_variables.fetch('grants')
-      without_server(*cluster.members) do
-        forget_views # or Galera would come back by itself
+      without_server do
+        cluster.members.each(&:shut_down) # after a power cut of all, Galera would come back by itself
         boot(*cluster.members)
         follow_emergency_page { nil }
         ledger.wait_for_rows(5)
