@@ -8,7 +8,7 @@ require_relative 'private_cluster'
 
 RSpec.describe PuppetX::Galera::Comparison do
   names = PrivateCluster::NAMES
-  session = described_class::Session
+  session = PuppetX::Galera::Session
   odd = "`o``d\\ $$;\n'ß`"
 
   before(:all) { @cluster = PrivateCluster.new }
@@ -159,7 +159,7 @@ RSpec.describe PuppetX::Galera::Comparison do
   end
 
   it 'names what is missing or defined otherwise, also with odd names and other engines' do
-    execute = ->(sql) { "EXECUTE IMMEDIATE CONVERT(#{session.literal(sql)} USING utf8mb4)" }
+    execute = ->(sql) { "EXECUTE IMMEDIATE CONVERT(#{PuppetX::Galera::Sql.bytes(sql)} USING utf8mb4)" }
     cluster.sql("#{execute.call("CREATE TABLE shop.#{odd} (#{odd} INT)")}; USE shop; CREATE TABLE lost (a INT); " \
                 'CREATE TABLE old (a INT) ENGINE = MyISAM; INSERT INTO old VALUES (1); ' \
                 'CREATE TABLE same (a INT) ENGINE = Aria; CREATE TABLE gone (a INT); CREATE TABLE wider (a INT)')

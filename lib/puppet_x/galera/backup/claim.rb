@@ -3,6 +3,7 @@
 require 'securerandom'
 require_relative '../system/command'
 require_relative 'tables'
+require_relative '../mariadb/sql'
 
 module PuppetX
   module Galera
@@ -24,7 +25,7 @@ module PuppetX
         def initialize(server, config)
           @tables = Tables.new(server)
           @member = config.member
-          @name = Tables.quote(config.name)
+          @name = Sql.text(config.name)
         end
 
         # The other member that holds the claim, or nil. What runs on this member is a matter of MemberLock.
@@ -78,11 +79,11 @@ module PuppetX
           return false if @contested && !stale?(row)
 
           @token = SecureRandom.hex(16)
-          node = Tables.quote(@tables.query("SELECT #{NODE}").first.first)
-          values = "token = '#{@token}', member = #{Tables.quote(@member)}, node = #{node}, beat = 0"
+          node = Sql.text(@tables.query("SELECT #{NODE}").first.first)
+          values = "token = '#{@token}', member = #{Sql.text(@member)}, node = #{node}, beat = 0"
           return @tables.change("INSERT INTO #{TABLE} SET name = #{@name}, #{values}") unless row
 
-          @tables.change("UPDATE #{TABLE} SET #{values} WHERE name = #{@name} AND token = #{Tables.quote(row.token)} " \
+          @tables.change("UPDATE #{TABLE} SET #{values} WHERE name = #{@name} AND token = #{Sql.text(row.token)} " \
                          "AND beat = #{row.beat}")
         end
 

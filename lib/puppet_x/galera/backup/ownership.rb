@@ -4,6 +4,7 @@ require 'digest/sha2'
 require 'securerandom'
 require_relative 'error'
 require_relative 'tables'
+require_relative '../mariadb/sql'
 
 module PuppetX
   module Galera
@@ -21,7 +22,7 @@ module PuppetX
         class << self
           # +id+: of the repository, nil if it is yet to be created.
           def adoption_sql(repository, id)
-            row = "INSERT INTO #{TABLE} VALUES (#{key(repository)}, #{Tables.quote(id)}, 'the cluster', NULL);\n" if id
+            row = "INSERT INTO #{TABLE} VALUES (#{key(repository)}, #{Sql.text(id)}, 'the cluster', NULL);\n" if id
             "#{Tables::CREATE}DELETE FROM #{Tables::CLAIMS};\n" \
               "DELETE FROM #{TABLE} WHERE location = #{key(repository)};\n#{row}"
           end
@@ -34,17 +35,17 @@ module PuppetX
         def initialize(server, repository)
           @tables = Tables.new(server)
           @key = self.class.key(repository)
-          @member = Tables.quote(repository.config.member)
+          @member = Sql.text(repository.config.member)
         end
 
         # A repository that was moved, or that members mount at different paths, is recorded for this location, too.
         def owner_of?(id)
           rows = @tables.query("SELECT location = #{@key} AND creating_since IS NULL FROM #{TABLE} " \
-                               "WHERE id = #{Tables.quote(id)}")
+                               "WHERE id = #{Sql.text(id)}")
           return false if rows.empty?
           return true if rows.include?(['1'])
 
-          @tables.change("INSERT INTO #{TABLE} VALUES (#{@key}, #{Tables.quote(id)}, #{@member}, NULL) " \
+          @tables.change("INSERT INTO #{TABLE} VALUES (#{@key}, #{Sql.text(id)}, #{@member}, NULL) " \
                          'ON DUPLICATE KEY UPDATE id = VALUES(id), creating_since = NULL')
           true
         end

@@ -2,7 +2,7 @@
 
 require 'fileutils'
 require_relative '../mariadb/private_server'
-require_relative '../mariadb/private_session'
+require_relative '../mariadb/session'
 require_relative 'archive'
 require_relative 'logs/replay'
 require_relative 'unpacking'
@@ -22,7 +22,7 @@ module PuppetX
           @user = repository.config.user
         end
 
-        # +directory+ must be missing or empty, and is empty after a failure. Yields a Snapshot::PrivateSession for last
+        # +directory+ must be missing or empty, and is empty after a failure. Yields a Session for last
         # statements. InnoDB still has the backup's position afterwards, so the data needs a new state UUID.
         def into(directory, &block)
           legs = @target.legs
@@ -46,7 +46,7 @@ module PuppetX
           @progress.call('starting a private server')
           options = server_options(directory) + Logs::Replay::OPTIONS
           Snapshot::PrivateServer.run(directory, user: @user, stop_timeout: STOP_TIMEOUT, options: options) do |socket|
-            Snapshot::PrivateSession.open(socket) do |session|
+            Session.open_private(socket) do |session|
               replay = Logs::Replay.new(Archive.new(@repository), directory, @user, @progress)
               replay.call(session, legs, @target.transactions) if legs.any?
               yield session if block_given?

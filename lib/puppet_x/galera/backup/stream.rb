@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'openssl'
-require 'tempfile'
+require_relative '../system/child'
 require_relative '../system/command'
 require_relative 'error'
 
@@ -18,7 +18,6 @@ module PuppetX
         end
         # +log+: the end of what the program has printed.
         Failure = Struct.new(:name, :log)
-        Child = Struct.new(:name, :waiter, :log)
 
         BUFFER = 1 << 20
         F_SETPIPE_SZ = 1031
@@ -44,8 +43,8 @@ module PuppetX
           @moved = Command.monotonic
           pump = Thread.new { pump(source, sink) }.tap { |thread| thread.report_on_exception = false }
           await(pump, &tick)
-          kill(@children.first(@from.size)) unless complete?
-          @children.each { |child| await(child.waiter, &tick) }
+          @children.first(@from.size).each(&:kill) unless complete?
+          @children.each { |child| await(child, &tick) }
           cause(complete? ? @children : @children.last(@to.size))
         ensure
           pump&.kill
@@ -73,7 +72,7 @@ module PuppetX
 
         # How much a running program has read, or 0 if the kernel does not say.
         def read_by(name)
-          pid = @children.find { |child| child.name == name }.waiter.pid
+          pid = @children.find { |child| child.name == name }.pid
           File.read("/proc/#{pid}/io")[/^rchar: (\d+)/, 1].to_i
         rescue Errno::ENOENT, Errno::ESRCH, Errno::EACCES
           0
@@ -105,11 +104,8 @@ module PuppetX
 
         # mariadb-backup keeps many files open.
         def spawn_stage(stage, input, output)
-          log = Tempfile.new('galera-backup').tap(&:unlink)
-          pid = Process.spawn(Command.environment(stage.environment || {}), *stage.command,
-                              in: input, out: output, err: log.fileno, chdir: '/', pgroup: true,
-                              rlimit_nofile: Process.getrlimit(:NOFILE).last)
-          @children << Child.new(stage.name, Process.detach(pid), log)
+          @children << Child.new(stage.name, stage.command, stage.environment || {},
+                                 in: input, out: output, chdir: '/', rlimit_nofile: Process.getrlimit(:NOFILE).last)
         rescue Errno::ENOENT
           raise Error.new("the program #{stage.name} is missing", 'add its package to `packages` of galera::backup')
         end
@@ -142,45 +138,26 @@ module PuppetX
           nil
         end
 
-        def await(thread)
-          yield until thread.join(TICK)
+        def await(work)
+          yield until work.join(TICK)
         end
 
-        # A program whose reader has failed gets SIGPIPE, or complains of a broken pipe.
         def cause(children)
           @logs = @children.to_h { |child| [child.name, tail(child)] }
-          failed = children.reject { |child| child.waiter.value.success? }
-          child = failed.find { |one| !broken_pipe?(one) } || failed.first
+          child = Child.culprit(children)
           return Failure.new(child.name, log(child.name)) if child
 
           Failure.new(children.first.name, 'it ended before its input did') unless complete?
         end
 
-        def broken_pipe?(child)
-          child.waiter.value.termsig == Signal.list['PIPE'] || log(child.name).match?(/broken pipe/i)
-        end
-
         def tail(child)
-          child.log.seek([child.log.size - LOG_TAIL, 0].max)
-          text = child.log.read.force_encoding(Encoding::UTF_8).scrub('?')
-          signal = child.waiter.value.termsig
+          signal = child.status.termsig
+          text = child.errors(last: LOG_TAIL)
           signal ? "#{text}\n#{child.name}: error: killed by signal #{signal}\n" : text
         end
 
-        def kill(children)
-          children.select { |child| child.waiter.alive? }.each do |child|
-            Process.kill('KILL', -child.waiter.pid)
-          rescue Errno::ESRCH
-            next
-          end
-        end
-
         def stop
-          kill(@children)
-          @children.each do |child|
-            child.waiter.join
-            child.log.close
-          end
+          @children.each(&:kill).each(&:close)
           @pipes.each(&:close)
         end
       end

@@ -24,10 +24,6 @@ module PuppetX
         # Another member was first: a duplicate key, or a conflict in certification.
         LOST_RACE = [1062, 1213].freeze
 
-        def self.quote(text)
-          "_utf8mb4 X'#{text.to_s.unpack1('H*')}'"
-        end
-
         def initialize(server)
           @server = server
         end

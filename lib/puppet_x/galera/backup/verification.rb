@@ -5,6 +5,7 @@ require 'json'
 require_relative '../mariadb/private_client'
 require_relative '../mariadb/private_server'
 require_relative 'unpacking'
+require_relative '../mariadb/sql'
 
 module PuppetX
   module Galera
@@ -61,17 +62,13 @@ module PuppetX
           Snapshot::PrivateServer.run(directory, user: @config.user, stop_timeout: TIMEOUT,
                                                  options: options) do |socket|
             client = Snapshot::PrivateClient.new(socket, timeout: TIMEOUT)
-            tables = client.query(TABLES).lines.map { |line| qualified(line.split) }
+            tables = client.query(TABLES).lines.map { |line| Sql.qualified(line.split) }
             tables.each_slice(BATCH).with_index do |some, index|
               @progress.call("checked #{index * BATCH} of #{tables.size} tables")
               check(client, manifest, some)
             end
             tables.size
           end
-        end
-
-        def qualified(parts)
-          parts.map { |hex| "`#{[hex].pack('H*').force_encoding(Encoding::UTF_8).gsub('`', '``')}`" }.join('.')
         end
 
         # The server's explanation is not shown, because it may quote a row.

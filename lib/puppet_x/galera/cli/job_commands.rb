@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../../plan/operator'
+require_relative '../backup/logs/request'
 require_relative 'cluster_job'
 require_relative 'cluster_restore'
 require_relative '../system/option_values'
@@ -101,18 +102,10 @@ module PuppetX
         Duration.seconds('--timeout', @options[:timeout] || DEFAULT_TIMEOUT)
       end
 
+      # The time is resolved here, since the members may have another time zone.
       def target
-        given = @options.slice(*POSITIONS)
-        raise ArgumentError, 'give only one of --until, --until-seqno and --latest' if given.size > 1
-
-        { 'backup' => @options[:backup], 'until' => given[:until] && time(given[:until]).iso8601,
-          'until_seqno' => given[:until_seqno] && position(given[:until_seqno]), 'latest' => given[:latest] }.compact
-      end
-
-      def position(text)
-        return text if text.match?(/\A\d{1,18}(\+\d{1,9})?\z/)
-
-        raise ArgumentError, "--until-seqno must be a position such as 8172 or 8172+1, not #{text.inspect}"
+        given = @options.slice(:backup, *POSITIONS).transform_keys(&:to_s)
+        given.merge('until' => Backup::Logs::Request.new(given).time&.iso8601).compact
       end
     end
   end

@@ -4,6 +4,7 @@ require 'digest'
 require 'json'
 require_relative '../system/command'
 require_relative '../mariadb/session'
+require_relative '../mariadb/sql'
 
 module PuppetX
   module Galera
@@ -96,7 +97,7 @@ module PuppetX
           @seen = @members.to_h { |name| [name, [nil, Command.monotonic]] }
           raise Puppet::Error, 'this comparison was interrupted; start a new one' if read('alive').key?(@member)
 
-          @session.query("DELETE FROM #{TABLE} WHERE member = #{Session.literal(@member)} AND id <> '#{@id}'")
+          @session.query("DELETE FROM #{TABLE} WHERE member = #{Sql.bytes(@member)} AND id <> '#{@id}'")
           keep_alive
         end
 
@@ -131,8 +132,8 @@ module PuppetX
         end
 
         def insertion(step, remaining, content)
-          "INSERT INTO #{TABLE} VALUES ('#{@id}', #{Session.literal(@member)}, '#{step}', #{remaining}, " \
-            "#{Session.literal(content)}) ON DUPLICATE KEY UPDATE content = VALUES(content)"
+          "INSERT INTO #{TABLE} VALUES ('#{@id}', #{Sql.bytes(@member)}, '#{step}', #{remaining}, " \
+            "#{Sql.bytes(content)}) ON DUPLICATE KEY UPDATE content = VALUES(content)"
         end
 
         def read(step)

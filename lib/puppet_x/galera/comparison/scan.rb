@@ -3,6 +3,7 @@
 require_relative '../system/command'
 require_relative '../mariadb/session'
 require_relative 'table'
+require_relative '../mariadb/sql'
 
 module PuppetX
   module Galera
@@ -63,7 +64,7 @@ module PuppetX
         def guarded(query)
           'BEGIN NOT ATOMIC DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN ' \
             "GET DIAGNOSTICS CONDITION 1 @number = MYSQL_ERRNO; SELECT 'error', @number; END; " \
-            "EXECUTE IMMEDIATE CONVERT(#{Session.literal(query)} USING utf8mb4); END"
+            "EXECUTE IMMEDIATE CONVERT(#{Sql.bytes(query)} USING utf8mb4); END"
         end
 
         def await(&tick)

@@ -2,6 +2,7 @@
 
 require 'digest'
 require_relative '../../plan/table'
+require_relative '../mariadb/sql'
 
 module PuppetX
   module Galera
@@ -9,7 +10,7 @@ module PuppetX
       # A table on this member, or a schema. +key+: the names of schema and table in hexadecimal, joined by a dot.
       Table = Struct.new(:key, :type, :engine, :created, :bytes, :columns, :indexes, keyword_init: true) do
         def self.quoted(key)
-          key.split('.').map { |hex| "`#{[hex].pack('H*').force_encoding(Encoding::UTF_8).gsub('`', '``')}`" }.join('.')
+          Sql.qualified(key.split('.'))
         end
 
         # For people

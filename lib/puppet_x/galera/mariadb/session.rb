@@ -8,100 +8,107 @@ require_relative '../system/command'
 
 module PuppetX
   module Galera
-    class Comparison
-      # One connection to this member's server that stays open between statements. The first error ends it.
-      class Session
-        # The server's or the client's error, without any value of a row.
-        class Failed < Puppet::Error
-          def number
-            ClientWords.number(message.delete_prefix('MariaDB: '))
-          end
+    # One connection to a server that stays open between statements. The first error ends it.
+    class Session
+      # The server's or the client's error, without any value of a row.
+      class Failed < Puppet::Error
+        def number
+          ClientWords.number(message.delete_prefix('MariaDB: '))
         end
+      end
 
-        # Not a semicolon, so that a statement may be a compound one.
-        DELIMITER = '$$'
-        END_MARK = "end of answer\n"
-        TIMEOUT = 120
-        TICK = 0.5
-        # The server's global settings must not cut a statement short, or change its result. A schema change that
-        # timed out on one member only would have that member evicted.
-        SETTINGS = "SET SESSION autocommit = 1, completion_type = 'NO_CHAIN', time_zone = '+00:00', " \
-                   'max_statement_time = 0, lock_wait_timeout = 86400, wait_timeout = 604800, ' \
-                   'idle_transaction_timeout = 0, idle_readonly_transaction_timeout = 0, sql_big_selects = 1, ' \
-                   'sql_safe_updates = 0, sql_select_limit = 18446744073709551615, wsrep_retry_autocommit = 10'
+      # Not a semicolon, so that a statement may be a compound one.
+      DELIMITER = '$$'
+      END_MARK = "end of answer\n"
+      TIMEOUT = 120
+      TICK = 0.5
+      # The server's global settings must not cut a statement short, or change its result. A schema change that
+      # timed out on one member only would have that member evicted.
+      SETTINGS = "SET SESSION autocommit = 1, completion_type = 'NO_CHAIN', time_zone = '+00:00', " \
+                 'max_statement_time = 0, lock_wait_timeout = 86400, wait_timeout = 604800, ' \
+                 'idle_transaction_timeout = 0, idle_readonly_transaction_timeout = 0, sql_big_selects = 1, ' \
+                 'sql_safe_updates = 0, sql_select_limit = 18446744073709551615, wsrep_retry_autocommit = 10'
 
-        def self.open(server)
-          session = new(server)
+      def self.open(server, &block)
+        new(server).until_closed(&block)
+      end
+
+      # To a private server that was started with --skip-grant-tables. The session switches the grant tables on, so
+      # that accounts can be changed, and keeps all privileges whatever happens to root's account. Its values are
+      # escaped as --batch does it, and its statements have no deadline.
+      def self.open_private(socket)
+        login = Client::Login.new(user: 'root', password: Client.new(socket).logins.first.password, options: [])
+        new(nil, socket: socket, login: login, raw: false, timeout: nil).until_closed do |session|
+          session.query('FLUSH PRIVILEGES')
           yield session
-        ensure
-          session&.close
         end
+      end
 
-        # Text as an SQL literal, which neither the client nor the server can take for anything else.
-        def self.literal(text)
-          "X'#{text.unpack1('H*')}'"
+      attr_reader :server, :id
+
+      def initialize(server, socket: server.socket, login: server.client.admitted, raw: true, timeout: TIMEOUT)
+        @server = server
+        @timeout = timeout
+        command = [*Client.command(socket, user: login.user), *login.options, '--unbuffered', *('--raw' if raw),
+                   '--skip-reconnect', "--delimiter=#{DELIMITER}", "--init-command=#{Client::SESSION}"]
+        @input, @output, @process = Open3.popen2e(Command.environment(login.environment), *command)
+        @id = Integer(query(SETTINGS, 'SELECT CONNECTION_ID()').last.first)
+      rescue Failed
+        close
+        raise
+      end
+
+      # The rows of all statements, each as an array of strings. Raw values must contain neither tab nor newline.
+      def query(*statements, timeout: @timeout, &tick)
+        start(*statements)
+        finish(timeout: timeout, &tick)
+      end
+
+      def start(*statements)
+        raise @failure if @failure
+
+        @input.write([*statements, "SELECT '#{END_MARK.chomp}'"].map { |one| "#{one}#{DELIMITER}\n" }.join)
+      rescue Errno::EPIPE
+        nil # `finish` finds the client's error
+      end
+
+      # Waits for what `start` began, and yields twice a second meanwhile.
+      def finish(timeout: @timeout)
+        began = Command.monotonic
+        text = String.new
+        until text.end_with?(END_MARK)
+          fail_with("no answer within #{timeout} s") if timeout && Command.monotonic > began + timeout
+          text << read_some(text) if @output.wait_readable(TICK)
+          yield if block_given?
         end
+        text.delete_suffix(END_MARK).lines(chomp: true).map { |line| line.split("\t", -1) }
+      end
 
-        attr_reader :server, :id
+      def until_closed
+        yield self
+      ensure
+        close
+      end
 
-        def initialize(server)
-          @server = server
-          login = server.client.admitted
-          command = [*Client.command(server.socket, user: login.user), *login.options, '--unbuffered', '--raw',
-                     '--skip-reconnect', "--delimiter=#{DELIMITER}", "--init-command=#{Client::SESSION}"]
-          @input, @output, @process = Open3.popen2e(Command.environment(login.environment), *command)
-          @id = Integer(query(SETTINGS, 'SELECT CONNECTION_ID()').last.first)
-        rescue Failed
-          close
-          raise
-        end
+      # The server then rolls back the transaction and releases all locks.
+      def close
+        [@input, @output].each(&:close)
+        Process.kill('KILL', @process.pid) unless @process.join(1)
+      rescue Errno::ESRCH
+        nil # it has just ended
+      end
 
-        # The rows of all statements, each as an array of strings. Values must contain neither tab nor newline.
-        def query(*statements, timeout: TIMEOUT, &tick)
-          start(*statements)
-          finish(timeout: timeout, &tick)
-        end
+      private
 
-        def start(*statements)
-          raise @failure if @failure
+      def read_some(so_far)
+        @output.readpartial(Command::READ_SIZE)
+      rescue EOFError
+        error = ClientWords.tell(so_far.force_encoding(Encoding::UTF_8))
+        fail_with(error ? error.sub(/ at line \d+/, '') : "the client has ended (#{@process.value})")
+      end
 
-          @input.write([*statements, "SELECT '#{END_MARK.chomp}'"].map { |one| "#{one}#{DELIMITER}\n" }.join)
-        rescue Errno::EPIPE
-          nil # `finish` finds the client's error
-        end
-
-        # Waits for what `start` began, and yields twice a second meanwhile.
-        def finish(timeout: TIMEOUT)
-          began = Command.monotonic
-          text = String.new
-          until text.end_with?(END_MARK)
-            fail_with("no answer within #{timeout} s") if timeout && Command.monotonic > began + timeout
-            text << read_some(text) if @output.wait_readable(TICK)
-            yield if block_given?
-          end
-          text.delete_suffix(END_MARK).lines(chomp: true).map { |line| line.split("\t", -1) }
-        end
-
-        # The server then rolls back the transaction and releases all locks.
-        def close
-          [@input, @output].each(&:close)
-          Process.kill('KILL', @process.pid) unless @process.join(1)
-        rescue Errno::ESRCH
-          nil # it has just ended
-        end
-
-        private
-
-        def read_some(so_far)
-          @output.readpartial(Command::READ_SIZE)
-        rescue EOFError
-          error = ClientWords.tell(so_far.force_encoding(Encoding::UTF_8))
-          fail_with(error ? error.sub(/ at line \d+/, '') : "the client has ended (#{@process.value})")
-        end
-
-        def fail_with(text)
-          raise @failure = Failed.new("MariaDB: #{text}")
-        end
+      def fail_with(text)
+        raise @failure = Failed.new("MariaDB: #{text}")
       end
     end
   end

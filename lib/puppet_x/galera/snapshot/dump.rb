@@ -5,6 +5,7 @@ require_relative '../system/client_words'
 require_relative '../system/pipeline'
 require_relative 'contents'
 require_relative '../mariadb/private_client'
+require_relative '../mariadb/sql'
 
 module PuppetX
   module Galera
@@ -47,7 +48,7 @@ module PuppetX
         # Returns what came of it, as `Contents` does.
         def load(socket, timeout:)
           client = PrivateClient.new(socket, timeout: timeout)
-          client.query("CREATE DATABASE IF NOT EXISTS `#{@schema.gsub('`', '``')}`") if @schema
+          client.query("CREATE DATABASE IF NOT EXISTS #{Sql.identifier(@schema)}") if @schema
           feed(client, timeout)
           warn_of_accounts(client)
           Contents.new(client, timeout: timeout).digest

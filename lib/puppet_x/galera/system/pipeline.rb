@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require 'tempfile'
+require_relative 'child'
 require_relative 'client_words'
 require_relative 'command'
 
@@ -19,51 +19,41 @@ module PuppetX
         @commands = commands
         @input = input
         @output = output
-        @environment = Command.environment(env)
+        @environment = env
       end
 
       # Raises Puppet::Error with the words of the first command that failed, as seen along the pipe.
       def run(timeout:)
-        errors = @commands.map { Tempfile.new('galera-pipeline') }
-        waiters = spawn_all(errors)
+        children = []
+        spawn_all(children)
         deadline = Command.monotonic + timeout
-        ended = waiters.all? { |waiter| waiter.join([deadline - Command.monotonic, 0].max) }
+        ended = children.all? { |child| child.join([deadline - Command.monotonic, 0].max) }
         raise Puppet::Error, "#{names} did not finish within #{timeout} s" unless ended
 
-        check(waiters, errors)
+        check(children)
       ensure
-        kill(waiters || [])
-        (errors || []).each(&:close!)
+        children.each(&:close)
       end
 
       private
 
-      def spawn_all(errors)
+      def spawn_all(children)
         source = File.open(@input, 'rb')
-        waiters = []
         @commands.each_with_index do |command, index|
           following, sink = index == @commands.size - 1 ? [nil, File.open(@output, 'w')] : IO.pipe
-          pid = Process.spawn(@environment, *command, in: source, out: sink, err: errors[index].fileno)
-          waiters << Process.detach(pid)
+          children << Child.new(command.first, command, @environment, in: source, out: sink)
           [source, sink].each(&:close)
           source = following
         end
-        waiters
       rescue Errno::ENOENT => e
-        kill(waiters)
         raise Puppet::Error, e.message
       end
 
-      # A command whose reader went away dies of SIGPIPE: the reader's own error is the one to show.
-      def check(waiters, errors)
-        failures = waiters.each_index.reject { |index| waiters[index].value.success? }
-        return if failures.empty?
-
-        index = failures.find { |failed| waiters[failed].value.termsig != Signal.list['PIPE'] } || failures.first
-        program = @commands[index].first
-        said = words(program, File.read(errors[index].path).scrub('?').strip)
-        said = "failed with #{waiters[index].value}" if said.to_s.empty?
-        raise Puppet::Error, "#{program}: #{said[-QUOTED..] || said}"
+      def check(children)
+        child = Child.culprit(children) or return
+        said = words(child.name, child.errors.strip)
+        said = "failed with #{child.status}" if said.to_s.empty?
+        raise Puppet::Error, "#{child.name}: #{said[-QUOTED..] || said}"
       end
 
       # A client prints what it was fed with, which is a user's data.
@@ -73,15 +63,6 @@ module PuppetX
 
       def names
         @commands.map(&:first).join(' | ')
-      end
-
-      def kill(waiters)
-        waiters.select(&:alive?).each do |waiter|
-          Process.kill('KILL', waiter.pid)
-        rescue Errno::ESRCH
-          next
-        end
-        waiters.each(&:join)
       end
     end
   end

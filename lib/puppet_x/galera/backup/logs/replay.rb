@@ -41,14 +41,14 @@ module PuppetX
             @progress = progress
           end
 
-          # +session+: a PrivateSession. +total+: how many groups the legs have.
+          # +session+: a private Session. +total+: how many groups the legs have.
           def call(session, legs, total)
             @session = session
             @total = total
             @done = 0
             @reader = LegReader.new
-            position = session.query('SELECT QUOTE(@@gtid_slave_pos)').strip
-            session.query(FILTERS.map { |name| "SET GLOBAL replicate_#{name} = ''" }.join(';'))
+            position = session.query('SELECT QUOTE(@@gtid_slave_pos)').dig(0, 0)
+            session.query(*FILTERS.map { |name| "SET GLOBAL replicate_#{name} = ''" })
             batches(legs).each { |batch| apply(write_relay_log(batch)) }
             raise Damaged, "the archive has #{@done} transactions where its index has #{total}" unless @done == total
 
@@ -117,7 +117,7 @@ module PuppetX
           def wait(ends)
             reported = 0
             loop do
-              status = @session.query('SHOW SLAVE STATUS').chomp.split("\t")
+              status = @session.query('SHOW SLAVE STATUS').first
               return status if status[RUNNING] == 'No'
 
               if Command.monotonic > reported + 1

@@ -4,6 +4,7 @@ require_relative '../../system/client_words'
 require_relative '../../mariadb/server'
 require_relative '../error'
 require_relative '../tables'
+require_relative '../../mariadb/sql'
 
 module PuppetX
   module Galera
@@ -68,7 +69,7 @@ module PuppetX
 
           # Commits a replicated transaction. It gives all logs a seqno in common, and puts one after DDL.
           def write_marker(member)
-            write = "SET SESSION autocommit = 1; INSERT INTO #{TABLE} VALUES (#{Tables.quote(member[0, 255])}, 1) " \
+            write = "SET SESSION autocommit = 1; INSERT INTO #{TABLE} VALUES (#{Sql.text(member[0, 255])}, 1) " \
                     'ON DUPLICATE KEY UPDATE markers = markers + 1'
             result = @server.client.run('--execute', write)
             missing = ClientWords.number(result.err) == NO_TABLE

@@ -39,6 +39,12 @@ RSpec.describe PuppetX::Galera::Pipeline do
     expect(ended?(Integer(File.read(output)))).to be true
   end
 
+  it 'also ends what its commands have started' do
+    expect { run(['sh', '-c', "sleep 3600 & echo $! > #{output}; wait"], timeout: 2) }
+      .to raise_error(Puppet::Error, /did not finish within/)
+    expect(ended?(Integer(File.read(output)))).to be true
+  end
+
   it 'names a program that is missing' do
     expect { run(%w[cat], %w[/nonexistent/program]) }.to raise_error(Puppet::Error, %r{/nonexistent/program})
   end

@@ -1,0 +1,25 @@
+# frozen_string_literal: true
+
+module PuppetX
+  module Galera
+    # Puts text into statements so that neither the client nor the server can take it for anything else.
+    module Sql
+      def self.bytes(text)
+        "X'#{text.unpack1('H*')}'"
+      end
+
+      def self.text(text)
+        "_utf8mb4 #{bytes(text.to_s)}"
+      end
+
+      def self.identifier(name)
+        "`#{name.gsub('`', '``')}`"
+      end
+
+      # +parts+: the schema and the table, as the server's HEX() gives them.
+      def self.qualified(parts)
+        parts.map { |hex| identifier([hex].pack('H*').force_encoding(Encoding::UTF_8)) }.join('.')
+      end
+    end
+  end
+end

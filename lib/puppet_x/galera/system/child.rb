@@ -1,0 +1,63 @@
+# frozen_string_literal: true
+
+require 'tempfile'
+require_relative 'command'
+
+module PuppetX
+  module Galera
+    # One program of a pipeline. It has a process group of its own, so that nothing that it starts outlives it.
+    class Child
+      # Of those that have failed, the one that caused it: a program whose reader has gone only gets a broken pipe.
+      def self.culprit(children)
+        failed = children.reject { |child| child.status.success? }
+        failed.find { |child| !child.broken_pipe? } || failed.first
+      end
+
+      attr_reader :name
+
+      # +options+: for Process.spawn. Raises Errno::ENOENT if the program is missing.
+      def initialize(name, command, environment, **options)
+        @name = name
+        @log = Tempfile.new('galera-child').tap(&:unlink)
+        pid = Kernel.spawn(Command.environment(environment), *command, **options, err: @log.fileno, pgroup: true)
+        @waiter = Process.detach(pid)
+      end
+
+      def pid
+        @waiter.pid
+      end
+
+      # Whether it has ended within so many seconds.
+      def join(seconds)
+        !@waiter.join(seconds).nil?
+      end
+
+      # Waits for its end.
+      def status
+        @waiter.value
+      end
+
+      def broken_pipe?
+        status.termsig == Signal.list['PIPE'] || errors(last: 2000).match?(/broken pipe/i)
+      end
+
+      # What it has written to its standard error, or the +last+ bytes of that.
+      def errors(last: @log.size)
+        @log.seek([@log.size - last, 0].max.to_i)
+        @log.read.force_encoding(Encoding::UTF_8).scrub('?')
+      end
+
+      def kill
+        Process.kill('KILL', -pid) if @waiter.alive?
+      rescue Errno::ESRCH
+        nil # it has just ended
+      end
+
+      def close
+        kill
+        @waiter.join
+        @log.close
+      end
+    end
+  end
+end
