@@ -76,9 +76,11 @@ RSpec.describe 'Two operations at once' do
     skip 'planctl is not built (tools/build-release)' unless File.executable?(planctl)
     tests = firsts.keys.product(seconds.keys).to_h { |pair| [pair.join(', then '), steps_of.call(*pair)] }
     Dir.mktmpdir do |folder|
-      File.write("#{folder}/pairs.test.yaml", JSON.generate(cluster.merge('files' => ["#{root}/plans/cluster.plan"], 'tests' => tests)))
+      File.write("#{folder}/pairs.test.yaml",
+                 JSON.generate(cluster.merge('files' => ["#{root}/plans/cluster.plan"], 'tests' => tests)))
       output, status = Open3.capture2e(planctl, 'test', "#{folder}/pairs.test.yaml", chdir: root)
-      expect([status.exitstatus, output.lines.last]).to match([0, /\b#{tests.size} passed/]), output.gsub(/^ +\d+\.\d+ .*\n/, '')
+      expect([status.exitstatus, output.lines.last]).to match([0, /\b#{tests.size} passed/]),
+                                                        output.gsub(/^ +\d+\.\d+ .*\n/, '')
     end
   end
 end

@@ -4,8 +4,8 @@ require 'json'
 require_relative 'types'
 
 module Surface
-  # What only a running orchestrator shows: metrics, variables in the API, and the JSON of `puppet galera`. Its cluster
-  # is the one that the specs form from a recording.
+  # What only a running orchestrator shows: metrics, variables and operator inputs in the API, and the JSON of
+  # `puppet galera`. Its cluster is the one that the specs form from a recording.
   class RunningCluster
     # The API shows all variables of a plan. These are promised, because `puppet galera` of 0.1.0 reads them.
     VARIABLES = %w[cluster_size decisions evidence members].freeze
@@ -24,6 +24,7 @@ module Surface
       @cluster = FormedCluster.new(root: @tree.root)
       add_metrics
       add_variables
+      add_operator_inputs
       %w[status members].each { |action| add_json("command puppet galera #{action} json", watched { face(action) }) }
     ensure
       @cluster&.stop
@@ -62,6 +63,13 @@ module Surface
       state = JSON.parse(@cluster.get("/plan/v1/clusters/#{FormedCluster::TITLE}")).fetch('state')
       state.fetch('processes').values.first.fetch('variables').slice(*VARIABLES).each do |name, value|
         @listing.add("#{STATE}.processes.*.variables.#{name}", Listing::OUTPUT, Types.of_value(value))
+      end
+    end
+
+    # `planctl names` has only those that heirs can see.
+    def add_operator_inputs
+      JSON.parse(@cluster.get("/plan/v1/clusters/#{FormedCluster::TITLE}")).fetch('inputs').each do |input|
+        @listing.add("operator input #{input.fetch('name')}", Listing::INPUT, input.fetch('type'))
       end
     end
 

@@ -106,6 +106,8 @@ module PuppetX
       def target
         given = @options.slice(:backup, *POSITIONS).transform_keys(&:to_s)
         given.merge('until' => Backup::Logs::Request.new(given).time&.iso8601).compact
+      rescue AdvisedError => e
+        raise ArgumentError, e.message
       end
     end
   end

@@ -34,7 +34,7 @@ module PuppetX
         private
 
         def environment
-          given = @server.options.map { |text| Option.new(text) }.to_h { |option| [option.name, option.value] }
+          given = @server.options.to_h { |text| Option.new(text).then { |option| [option.name, option.value] } }
           VARIABLES.transform_values { |name| given[name] || DEFAULTS[name] }
                    .merge('GALERA_ACTION' => @action, 'HOME' => '/root')
         end
