@@ -4,6 +4,8 @@ require 'etc'
 require 'fileutils'
 require 'open3'
 require 'tmpdir'
+require 'puppet'
+require 'puppet_x/galera/snapshot/data_settings'
 require_relative '../../support/coordinator_logs'
 
 # The real program, with a data directory as Debian's package makes it, and stand-ins for what it calls.
@@ -44,6 +46,18 @@ RSpec.describe 'fit-datadir' do
   end
 
   it 'makes anew what the package made for other settings' do
+    expect(fit).to eq([0, %w[made-anew mysql]])
+  end
+
+  it 'has the same lists as the agent' do
+    script = File.read(File.expand_path('../../../files/fit-datadir', __dir__))
+    lists = %w[lasting refusal].map { |name| script.scan(/^#{name}=(?:\$#{name})?'(.*)'$/).join }
+    agent = PuppetX::Galera::Snapshot::DataSettings
+    expect(["\\A(#{lists.first})\\z", lists.last]).to eq([agent::LASTING.source, agent::REFUSAL.source])
+  end
+
+  it 'finds a data directory that has the prefix loose, as the agent does' do
+    File.write(path('settings'), "--datadir=#{path('other')}\n--loose-datadir=#{path('data')}\n--innodb-page-size=8k")
     expect(fit).to eq([0, %w[made-anew mysql]])
   end
 

@@ -3,6 +3,9 @@
 require 'fileutils'
 require 'open3'
 require 'tmpdir'
+require 'puppet'
+require 'puppet_x/galera/mariadb/system_tables'
+require 'puppet_x/galera/member/data_marks'
 require 'puppet_x/galera/member/member_state'
 require_relative '../../support/system_table_files'
 
@@ -98,6 +101,7 @@ RSpec.describe 'start-mariadbd' do
         start
       end
       expect(results.map { |result| result.last.exitstatus }).to eq([0, 0, 1])
+      expect(PuppetX::Galera::SystemTables.new(@directory).newest_release.to_s).to eq('11.8')
       expect(results.last.first(2)).to match(['', /MariaDB 10\.11 cannot use .*, which 11\.8 has used.*move .* aside/])
     end
 
@@ -271,6 +275,35 @@ RSpec.describe 'start-mariadbd' do
     token('boot-1', 'g1')
     expect(start.first).to eq("mariadbd --wsrep-new-cluster --wsrep_start_position=U:7\n")
     expect(File.exist?(path('galera.cache'))).to be false
+  end
+
+  describe 'and the agent, on the same data directory' do
+    view = ->(number, flag) { "view_id: 3 a #{number}\nbootstrap: #{flag}\nmember: a 0\n" }
+    ready = { 'galera-ready' => "view_id: 3 a 4\n" }
+    joining = { 'galera-joining.log' => "view_id: 3 a 4\n" }
+    zero = { 'grastate.dat' => "uuid:    #{PuppetX::Galera::Datadir::NULL_UUID}\nseqno:   -1\n" }
+
+    {
+      'a crash' => [ready.merge('gvwstate.dat' => view.call(5, 0)), :own_position],
+      'pc.bootstrap' => [ready.merge('gvwstate.dat' => view.call(5, 1)), :refused],
+      'pc.bootstrap and a clean stop' => [ready.merge('galera-last-view' => view.call(5, 1)), :refused],
+      'a component that Galera has restored' => [ready.merge('gvwstate.dat' => view.call(4, 1)), :own_position],
+      'a crash during DDL' => [ready.merge(zero, 'gvwstate.dat' => view.call(5, 0)), :full_transfer],
+      'a requested transfer' => [{ 'galera-needs-transfer' => "diverged\n" }, :full_transfer],
+      'a crash before the join' => [joining.merge('gvwstate.dat' => view.call(4, 0)), :own_position],
+      'a crash after the join' => [joining.merge('gvwstate.dat' => view.call(5, 0)), :full_transfer],
+      'a crash in a restored component' => [joining.merge('gvwstate.dat' => view.call(5, 1)), :own_position],
+      'a clean stop after the join' => [joining.merge('galera-last-view' => view.call(5, 0)), :own_position]
+    }.each do |situation, (files, expected)|
+      it "agree after #{situation}" do
+        files.each { |name, text| File.write(path(name), text) }
+        marks = PuppetX::Galera::DataMarks.new(PuppetX::Galera::Datadir.new(@directory))
+        agent = { refused: marks.forced?, full_transfer: marks.needs_transfer? || marks.unsynced_transfer? }
+        out, _, status = start
+        script = { refused: !status.success?, full_transfer: out.end_with?(":-1\n") }
+        expect([agent, script].map { |found| found.key(true) || :own_position }).to all(eq(expected))
+      end
+    end
   end
 
   describe "with Galera's bootstrap flag in the last component" do
