@@ -112,9 +112,10 @@ endfunction()
 #
 # Sanitizers make the engine seven times slower. In a build with them, the cases that match a SLOW pattern become the test
 # LAYER.slow, which ./run-tests leaves out. It runs all cases of such a binary with the release's libraries instead.
+# With SAMPLE, all of its tests run optimised, and only the first of its PARTS with sanitizers.
 function(plan_test name)
-  cmake_parse_arguments(ARG "" "PARTS" "SLOW;SOURCES;DEPENDS" ${ARGN})
-  if(ARG_SLOW AND TARGET optimised_tests)
+  cmake_parse_arguments(ARG "SAMPLE" "PARTS" "SLOW;SOURCES;DEPENDS" ${ARGN})
+  if((ARG_SLOW OR ARG_SAMPLE) AND TARGET optimised_tests)
     plan_gtest_executable(optimised_${name} SOURCES ${ARG_SOURCES} DEPENDS ${ARG_DEPENDS})
     # With NDEBUG the tests would choose many more seeds and states. Their own code needs no speed.
     target_compile_options(optimised_${name} PRIVATE -UNDEBUG -Og)
@@ -141,5 +142,8 @@ function(plan_test name)
     add_test(NAME ${name}.${part} COMMAND ${command} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
     set_tests_properties(${name}.${part} PROPERTIES LABELS "gtest;${name}" COST ${ARG_PARTS}
       ENVIRONMENT "GTEST_TOTAL_SHARDS=${ARG_PARTS};GTEST_SHARD_INDEX=${index}")
+    if(ARG_SAMPLE AND PLAN_SANITIZE AND part GREATER 1)
+      set_tests_properties(${name}.${part} PROPERTIES LABELS "slow;${name}")
+    endif()
   endforeach()
 endfunction()

@@ -83,7 +83,7 @@ RSpec.describe 'puppet galera' do
   it 'refuses a second backup until the first has a result, and names the first' do
     request = { task: 'backup', id: 'first', options: '{}', unavailable: [], silent: [] }
     report = lambda do |name, state|
-      members[name].status_files = { 'job-backup' => { id: 'first', state: state } }
+      members[name].status_files = { 'job-backup' => { id: 'first', state: state, process: { alive: true } } }
       members.await { |now| now['members'].any? { |row| row.dig('jobs', 'backup', 'state') == state } }
     end
     members.request('job_requests', request)

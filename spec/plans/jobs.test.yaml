@@ -39,6 +39,16 @@ tests:
     - at: 11m
       expect: $jobs == {}
 
+  a backup that has died before it recorded its process refuses a second one for ten minutes at most:
+    - *formed
+    - send: { job_requests: { <<: *job, task: backup } }
+      expect: &second_is_refused >-
+        veto_operator_input('job_requests', { task => 'backup', id => 'j2', options => '{}', unavailable => [], silent => [] },
+          { $nodes['db1'].host => { recent => true, seen => { work => { 'job-backup' => { id => 'j1', state => 'running' } } } } })
+          .then |$refusal| { $refusal =~ /about to start on db1/ }.lest || { false } == ($jobs != {})
+    - at: 11m
+      expect: [*second_is_refused, '$jobs == {}']
+
   a comparison needs two members, and a restore needs all:
     - *formed
     - send: { job_requests: { <<: *job, task: compare, unavailable: [db1, db2] } }

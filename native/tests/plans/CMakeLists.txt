@@ -1,4 +1,4 @@
-plan_test(plans PARTS 2
+plan_test(plans PARTS 8 SAMPLE
   SOURCES
     ../engine/fixture.cc
     fixture.cc

@@ -50,7 +50,8 @@ RSpec.describe 'Two operations at once' do
 
   # The orchestrator asks for this veto with what the watchers see.
   job_veto = lambda do |first, second|
-    seen = "{ recent => true, seen => { work => { 'job-#{first}' => { id => 'a', state => 'running' } } } }"
+    status = "{ id => 'a', state => 'running', process => { alive => true } }"
+    seen = "{ recent => true, seen => { work => { 'job-#{first}' => #{status} } } }"
     request = "{ task => '#{second}', id => 'b', options => '{}', unavailable => [], silent => [] }"
     "veto_operator_input('job_requests', #{request}, { known('db1').host => #{seen} })"
   end
