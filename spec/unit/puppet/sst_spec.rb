@@ -223,6 +223,16 @@ RSpec.describe 'The types of state transfers' do
       expect(@statements).to include("SET GLOBAL wsrep_provider_options = 'socket.ssl_reload=1'")
     end
 
+    it 'has a server with the plugin wsrep-provider take it, too' do
+      synced.replication = 'tls'
+      allow(server).to receive(:execute) do |text|
+        raise Puppet::Error, 'MariaDB: ERROR 1210 (HY000)' if text.include?('wsrep_provider_options')
+
+        @statements = text
+      end
+      expect([apply(copy).failed, @statements]).to eq([false, "SET GLOBAL wsrep_provider_socket_ssl_reload = 1;\n"])
+    end
+
     describe 'for an arbitrator' do
       let(:calls) { File.join(directory, 'calls') }
       let(:group) { Etc.getgrgid(Process.uid.zero? ? 1 : Process.gid) }

@@ -21,10 +21,19 @@ Puppet::Type.type(:galera_certificate).provide(:mariadb) do
   def reload
     server = PuppetX::Galera::Server.new
     status = server.status
-    server.execute("SET GLOBAL wsrep_provider_options = 'socket.ssl_reload=1';\n") if status.encrypts?
+    reload_tls(server) if status.encrypts?
     return if %w[ok none].include?(status.sql)
 
     raise Puppet::Error, "the database server still uses its old certificate: #{status.reason}"
+  end
+
+  # With the plugin wsrep-provider, which MariaDB 11.8 loads, each option of Galera is a variable of its own.
+  def reload_tls(server)
+    server.execute("SET GLOBAL wsrep_provider_options = 'socket.ssl_reload=1';\n")
+  rescue Puppet::Error => e
+    raise unless PuppetX::Galera::ClientWords.number(e.message) == 1210 # ER_WRONG_ARGUMENTS
+
+    server.execute("SET GLOBAL wsrep_provider_socket_ssl_reload = 1;\n")
   end
 
   # garbd's unit allows two minutes for a stop.
