@@ -130,8 +130,8 @@ void SmallWorld::note_orders(WorldState& state, std::size_t i, Letter letter) {
       const Value* order = field(field(&message.value, "orders"), setups_[i].identity.certname);
       const bool restoring = field(field(&message.value, "restore"), "id") != nullptr;
       if (Servers::has(orders.restoring, i) && order == nullptr && orders.stop != 0) orders.end_for(i);
-      orders.restoring = static_cast<Members>(restoring ? orders.restoring | Servers::only(i)
-                                                        : orders.restoring & ~Servers::only(i));
+      orders.restoring =
+          static_cast<Members>(restoring ? orders.restoring | Servers::only(i) : orders.restoring & ~Servers::only(i));
       orders.sent.at(i) = restoring && !Servers::has(orders.out(), i) ? 0 : order_number(field(order, "id"));
     } else if (message.name == "reports" && Servers::has(orders.out(), i) && orders.sent.at(i) != 0 &&
                orders.sent.at(i) == order_number(field(field(&message.value, "emergency"), "order"))) {

@@ -13,7 +13,8 @@ namespace plan::watch {
 
 class RunConditions {
  public:
-  // `unreachable_file`: where agent runs list the members that they could not reach (puppet_x/galera/member/peer_probe.rb).
+  // `unreachable_file`: where agent runs list the members that they could not reach
+  // (puppet_x/galera/member/peer_probe.rb).
   explicit RunConditions(std::string unreachable_file);
 
   void observe(const Seen& seen);
