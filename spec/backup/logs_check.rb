@@ -51,7 +51,7 @@ RSpec.describe 'the binary logs of a real server', order: :defined do
     found = nil
     backup::Preparation.new(repository, target, quiet).into('/var/lib/restored') { |sql| found = sql.query(contents) }
     expect(Dir.children('/var/lib/restored').grep(/relay|\Amaster|segments|galera-bin/)).to eq([])
-    found.chomp
+    found.map { |row| row.join("\t") }.join("\n")
   ensure
     FileUtils.rm_rf('/var/lib/restored')
   end

@@ -22,7 +22,7 @@ RSpec.describe 'a repository that 0.3.0 has written' do
       preparation = backup::Preparation.new(repository, backup::Target.resolve(repository, request), ->(_) {})
       found = nil
       preparation.into('/var/lib/restored') { |sql| found = sql.query(File.read("#{fixture}/checksums.sql")) }
-      expect(found.chomp).to eq(File.read("#{fixture}/expected-#{name}.tsv").chomp)
+      expect(found).to eq(File.readlines("#{fixture}/expected-#{name}.tsv", chomp: true).map { |row| row.split("\t") })
     end
   end
 end

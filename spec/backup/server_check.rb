@@ -158,7 +158,7 @@ RSpec.describe 'backups of a real server' do
     named = backup::Target.resolve(repository, 'backup' => id)
     expect(named.to_h['notes']).to eq(['CHECK TABLE fails for shop.broken in this backup'])
     backup::Preparation.new(repository, named, progress).into(target) do |sql|
-      expect(sql.query('SELECT COUNT(*) FROM shop.orders').to_i).to eq(40_000)
+      expect(sql.query('SELECT COUNT(*) FROM shop.orders')).to eq([['40000']])
     end
     @galera.sql('DROP TABLE shop.broken')
     expect(requested('second')).to include('verified' => String)

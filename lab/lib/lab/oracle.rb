@@ -19,8 +19,8 @@ module Lab
       ARGV.each do |seqno|
         target = backup::Target.from_h(repository, backup::Target.resolve(repository, 'until_seqno' => seqno).to_h)
         backup::Preparation.new(repository, target, ->(_) {}).into('/var/lib/restored') do |sql|
-          tables = sql.query(#{TABLES.dump}).split.join(', ')
-          puts JSON.generate([seqno.to_i, (sql.query("CHECKSUM TABLE \#{tables}") + sql.query(#{SHAPE.dump})).split])
+          tables = sql.query(#{TABLES.dump}).join(', ')
+          puts JSON.generate([seqno.to_i, sql.query("CHECKSUM TABLE \#{tables}", #{SHAPE.dump}).join(' ').split])
         end
         FileUtils.rm_r('/var/lib/restored')
       end
