@@ -134,7 +134,7 @@ TEST(Exploration, AnExcludedMemberCanReturnAndTheOtherOneContinuesWithoutIt) {
   expect_no_fault({.members = 2, .outages = 0, .exclusions = 1, .surprises = 0, .rows = 0, .runs = 1, .formed = 3});
 }
 TEST(Exploration, S32_ARestoreEndsInAWholeCluster) {
-  expect_no_fault({.members = 2, .outages = 0, .swaps = 1, .surprises = 0, .rows = 0, .runs = 1, .formed = 1});
+  expect_no_fault({.members = 2, .outages = 0, .swaps = 1, .surprises = 0, .rows = 0, .runs = 2, .formed = 1});
 }
 
 std::string text_of(const std::filesystem::path& file) {
