@@ -86,7 +86,9 @@ Result<ProbeAccount> ensure_probe_account(Session& root, const std::string& dire
   if (!may_create) return Error{"probe", "the server is not Synced, or its disk is full"};
 
   account.password = new_password();
-  if (::pwrite(file.get(), account.password.data(), kPasswordLength, 0) < 0) return file_error(path);
+  if (::pwrite(file.get(), account.password.data(), kPasswordLength, 0) < 0 || ::fsync(file.get()) != 0) {
+    return file_error(path);
+  }
   for (const auto& host : hosts) {
     const auto defined = define(root, host, existing.contains(host), account.password);
     if (!defined.ok()) return Error{"probe", defined.message};
