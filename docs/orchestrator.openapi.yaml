@@ -657,6 +657,12 @@ components:
                 type: string
                 nullable: true
                 description: 'pending or confirmed during a pause; ending until it has reported after one'
+              address: {type: string, nullable: true, description: of its database server; null for an arbitrator}
+              writer:
+                type: string
+                nullable: true
+                description: 'writer, leaving, candidate or ineligible; null until a load balancer checks /writer'
+              restart_order: {type: integer, nullable: true, description: how many members come before it in a rolling restart}
               rebuild: {type: string, nullable: true, description: 'its last rebuild: pending, blocked or done'}
               planned:
                 type: string

@@ -2,10 +2,11 @@
 #
 # `galera-watch` checks the database server or the arbitrator every second, and whenever systemd reports a change. When
 # the orchestrator asks for it, the service starts an agent run that applies only the member's own resources, never two
-# at once, and none while Puppet is disabled. It decides nothing about the cluster, and is optional:
+# at once, and none while Puppet is disabled. It is optional:
 # without it, a member reports only during its agent runs, and the cluster's health is unknown.
 #
-# The service can also answer the health checks of load balancers, as the script `clustercheck` does.
+# The service can also answer the health checks of load balancers, as the script `clustercheck` does. The members'
+# watchers then choose one writer among them.
 #
 # Members and arbitrators include this class. Set the parameters in Hiera, or declare the class before them. On processors
 # for which the release has no program, nothing is installed. `tools/build-release --arm64` adds the one for arm64.
@@ -17,7 +18,7 @@
 #   for their regular one.
 # @param health_port
 #   The TCP port for health checks, usually 9200. The answer has the status 200 if the member is Synced and accepts
-#   new clients, otherwise 503. Default: no health checks.
+#   new clients, otherwise 503. For the path `/writer` it is 200 on one member of the cluster. Default: no health checks.
 # @param available_when_donor
 #   Whether the answer is 200 also while the member is a donor or desynced.
 # @param available_when_read_only
@@ -26,6 +27,9 @@
 #   Where the watcher logs in as an ordinary client: an address, or the path of the server's socket. Set it if clients
 #   connect only from the member itself, such as through a local proxy. Default: the member's address, or the one in
 #   `bind-address`.
+# @param handover_timeout
+#   For how many seconds a writer that hands over waits until its clients have stopped writing. No member takes new
+#   connections meanwhile. Afterwards, two members take writes until those clients have left. Default: 3.
 #
 # @example A health check for HAProxy, in Hiera
 #   # galera::watcher::health_port: 9200
@@ -37,7 +41,8 @@ class galera::watcher (
   Boolean                     $available_when_donor     = false,
   Boolean                     $available_when_read_only = true,
 
-  Optional[Variant[Galera::Address, Galera::Absolute_path]] $client_address = undef,
+  Optional[Variant[Galera::Address, Galera::Absolute_path]] $client_address   = undef,
+  Optional[Integer[0, 300]]                                 $handover_timeout = undef,
 ) {
   $program   = '/usr/local/sbin/galera-watch'
   $directory = '/var/lib/galera-watch'
@@ -110,6 +115,7 @@ class galera::watcher (
           'program'                  => $program,
           'agent_runs'               => $agent_runs,
           'health_port'              => $health_port,
+          'handover_timeout'         => $handover_timeout,
           'available_when_donor'     => $available_when_donor,
           'available_when_read_only' => $available_when_read_only,
       }),

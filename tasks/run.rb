@@ -21,6 +21,7 @@ class GaleraTask
     'start' => -> { start },
     'stop' => -> { change(:stop, [], 'timeout') },
     'restart' => -> { change(:restart, [*@member], 'timeout', 'reboot', 'cancel', 'allow_read_only') },
+    'switchover' => -> { change(:switchover, [*@member], 'timeout') },
     'maintenance' => lambda {
       change(:maintenance, [@member, switch], 'timeout', 'reason', 'for', 'until', 'allow_read_only')
     },

@@ -9,5 +9,5 @@ find_package(Threads REQUIRED)
 find_package(OpenSSL REQUIRED)
 # Apart, for the orchestrator, which needs no client.
 plan_layer(certificates SOURCES credentials.cc file_stamp.cc pem.cc trust.cc DEPENDS base SYSTEM OpenSSL::Crypto)
-plan_layer(transport SOURCES client.cc errors.cc failover_client.cc fork_guard.cc store_record.cc
+plan_layer(transport SOURCES client.cc errors.cc failover_client.cc fork_guard.cc plain_http.cc store_record.cc
   DEPENDS certificates SYSTEM CURL::libcurl OpenSSL::SSL Threads::Threads)

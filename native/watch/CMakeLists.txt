@@ -14,7 +14,7 @@ plan_layer(watch
           disk_space.cc gcache_meter.cc health_server.cc log.cc observer.cc pacing.cc puppet_agent.cc replication_meter.cc
           run_conditions.cc seen.cc server_socket.cc server_state.cc service.cc status_files.cc systemd.cc teller.cc watcher.cc
           client_probe.cc probe_account.cc prober.cc scheduled_events.cc session.cc stall_meter.cc
-          long_work.cc work_meter.cc work_monitor.cc
+          long_work.cc work_meter.cc work_monitor.cc election.cc elector.cc writer_table.cc
   DEPENDS protocol transport base
   SYSTEM ${MARIADB_STATIC} ${ZLIB_STATIC} ${SYSTEMD} OpenSSL::SSL OpenSSL::Crypto Threads::Threads dl m plan_boost)
 target_include_directories(plan_watch SYSTEM PRIVATE ${PLAN_DEPS}/libmariadb/include)

@@ -1,6 +1,7 @@
 #include "watch/availability.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace plan::watch {
 namespace {
@@ -18,14 +19,17 @@ bool is_stuck(const Seen& seen) {
   return seen.answer.local_state != "Synced" && lag >= kMaxDesyncedLagSeconds;
 }
 
+bool is_brief_donor(const Seen& seen) {
+  return seen.answer.local_state == "Donor/Desynced" && seen.replication && seen.replication->desynced_seconds < kBriefDonorSeconds;
+}
+
 Availability judge(const std::optional<Seen>& seen, const AvailabilityRules& rules) {
   if (!seen) return {false, "The state of the database server is not known."};
   const Answer& answer = seen->answer;
   if (answer.connections_full) return {false, "The database server has too many connections."};
   if (answer.sql != Sql::ok) return {false, "The database server does not answer."};
   const bool donor = answer.local_state == "Donor/Desynced";
-  const bool briefly = donor && seen->replication && seen->replication->desynced_seconds < kBriefDonorSeconds;
-  const bool synced = answer.local_state == "Synced" || (donor && (rules.when_donor || briefly));
+  const bool synced = answer.local_state == "Synced" || (donor && (rules.when_donor || is_brief_donor(*seen)));
   if (answer.cluster_status != "Primary" || !synced) return {false, "Galera cluster node is not synced.", donor ? "donor" : "fault"};
   if (answer.rejects_queries) return {false, "Galera cluster node rejects queries."};
   if (seen->probed.client.verdict == Verdict::refused) return {false, "The database server does not serve clients."};
@@ -46,6 +50,16 @@ Availability availability(const std::vector<std::optional<Seen>>& seen, const Av
   if (!worst.available || drained.empty()) return worst;
   const bool draining = std::any_of(seen.begin(), seen.end(), [&](const auto& one) { return one->invocation == drained; });
   return draining ? Availability{false, "Galera cluster node is draining.", "draining"} : worst;
+}
+
+Fitness writer_fitness(Seen seen, AvailabilityRules rules, bool sends_clients_away) {
+  const bool full = std::exchange(seen.answer.connections_full, false);
+  rules = {.when_donor = rules.when_donor || is_brief_donor(seen), .when_read_only = false};
+  // The watcher cannot log in to a full server, so only the election's own connection knows more.
+  const bool serves = (full && seen.answer.sql != Sql::ok) || judge(seen, rules).available;
+  if (!serves || seen.answer.settings["wsrep_on"] == "OFF") return Fitness::unfit;
+  if (sends_clients_away) return Fitness::leaving;
+  return full || seen.full_disk || seen.answer.local_state != "Synced" ? Fitness::busy : Fitness::fit;
 }
 
 }  // namespace plan::watch

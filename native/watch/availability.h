@@ -2,6 +2,7 @@
 // that would refuse them or is stuck.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -26,5 +27,15 @@ struct Availability {
 // server that is being drained. Only one that is otherwise available says so, because load balancers leave it its clients.
 [[nodiscard]] Availability availability(const std::vector<std::optional<Seen>>& seen, const AvailabilityRules& rules,
                                         std::string_view drained = {});
+
+// Whether a member can be the writer
+enum class Fitness : std::uint8_t {
+  unfit,
+  leaving,   // it works, but is drained or disabled
+  busy,      // it is a donor, or short of connections or disk space, but serves the clients that it has
+  fit,
+};
+
+[[nodiscard]] Fitness writer_fitness(Seen seen, AvailabilityRules rules, bool sends_clients_away);
 
 }  // namespace plan::watch

@@ -46,6 +46,12 @@ json::object write_seen(const Seen& seen) {
   }
   if (seen.writes_stalled) all["writes_stalled"] = true;
   if (!seen.health_port.empty()) all["health_port"] = seen.health_port;
+  if (!seen.writer.role.empty()) {
+    all["writer"] = seen.writer.role;
+    all["writer_checked"] = seen.writer.checked;
+    if (seen.writer.unreachable) all["writer_unreachable"] = true;
+    if (!seen.writer.error.empty()) all["writer_error"] = seen.writer.error;
+  }
   if (!seen.agent_runs) all["agent_runs"] = false;
   if (seen.last_run.noop) all["noop"] = true;
   if (seen.last_run.failed_resource) all["failed_resource"] = printable(*seen.last_run.failed_resource);

@@ -40,11 +40,6 @@ ClientCheck login_failure(const SqlResult& result) {
 
 bool is_loopback(const std::string& host) { return host.starts_with("127.") || host == "::1" || host == "localhost"; }
 
-std::string without_port(const std::string& address) {
-  if (address.starts_with('[')) return address.substr(1, address.find(']') - 1);
-  return std::count(address.begin(), address.end(), ':') == 1 ? address.substr(0, address.find(':')) : address;
-}
-
 // Runs init_connect as plain, read-only statements of the probe's account. In a real login it might write, and a
 // failure would be logged by the server and hide its cause from the client. Returns why no real login may follow.
 std::optional<ClientCheck> rehearse(Session& root, const ProbeAccount& account, const std::string& init_connect) {
@@ -86,6 +81,11 @@ std::optional<ProbeTarget> probe_target(int pid, const Answer& answer) {
   return ProbeTarget{pid, answer.by_option_files, synced && !first_full(answer.directories)};
 }
 
+std::string without_port(const std::string& address) {
+  if (address.starts_with('[')) return address.substr(1, address.find(']') - 1);
+  return std::count(address.begin(), address.end(), ':') == 1 ? address.substr(0, address.find(':')) : address;
+}
+
 std::optional<std::string> client_host(const std::string& bind_address, const std::string& node_address) {
   const std::string own = without_port(node_address);
   if (bind_address.empty()) return own;
@@ -102,8 +102,7 @@ Probed ClientProbe::run(const ProbeTarget& target) {
   const auto socket = server_socket(target.pid);
   if (!socket) return {failure(Verdict::unknown, "slow", "the server has closed its socket")};
   Session session(Clock::now() + kTimeout);
-  auto root =
-      target.by_option_files ? session.connect_by_option_files(*socket) : session.connect({*socket}, "root", nullptr);
+  auto root = session.connect_as_root(*socket, target.by_option_files);
   if (root.ok()) root = session.run(kRootSession);
   if (!root.ok()) return {login_failure(root)};
   auto events = read_scheduled_events(session);

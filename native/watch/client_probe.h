@@ -27,6 +27,9 @@ struct ProbeTarget {
 // Nothing unless the server should serve clients, by its own account.
 [[nodiscard]] std::optional<ProbeTarget> probe_target(int pid, const Answer& answer);
 
+// The host in a wsrep_node_address, without brackets.
+[[nodiscard]] std::string without_port(const std::string& address);
+
 // Where clients on other machines connect. Nothing if the server listens only on the loopback interface.
 [[nodiscard]] std::optional<std::string> client_host(const std::string& bind_address, const std::string& node_address);
 

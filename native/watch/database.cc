@@ -32,7 +32,7 @@ constexpr const char* kStatus =
     " 'wsrep_cluster_state_uuid', 'wsrep_last_committed', 'wsrep_cluster_conf_id', 'wsrep_local_index', 'wsrep_ready',"
     " 'wsrep_local_recv_queue', 'wsrep_local_send_queue', 'wsrep_flow_control_paused_ns', 'wsrep_flow_control_sent',"
     " 'wsrep_flow_control_requested', 'Threads_connected', 'wsrep_replicated_bytes', 'wsrep_received_bytes',"
-    " 'wsrep_local_cached_downto', 'Threads_running', 'Innodb_buffer_pool_bytes_dirty')";
+    " 'wsrep_local_cached_downto', 'Threads_running', 'Innodb_buffer_pool_bytes_dirty', 'wsrep_gcomm_uuid')";
 // Sessions that wait for a lock or for their commit. One that waits for a row looks like one that works.
 constexpr const char* kWaiting =
     "SELECT 'waiting_sessions', COUNT(*) FROM information_schema.PROCESSLIST"
@@ -160,6 +160,7 @@ Answer read(const Rows& rows) {
   // MariaDB 12 has more kinds of read-only than one.
   if (const auto value = text(rows, "read_only")) answer.read_only = *value != "OFF" && *value != "0";
   if (text(rows, "tx_read_only") == "ON" || text(rows, "transaction_read_only") == "ON") answer.read_only = true;
+  answer.node = text(rows, "wsrep_gcomm_uuid");
   answer.weight = read_weight(rows);
   // During an incremental transfer the server replays views of which it was no member.
   if (number(rows, "wsrep_local_index")) answer.view = number(rows, "wsrep_cluster_conf_id");

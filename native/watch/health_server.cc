@@ -40,6 +40,15 @@ std::string answer_to(std::string_view request, const Availability& found) {
 // The answer depends on nothing after the first line, and a request of HTTP/0.9 has no more.
 bool complete(std::string_view request) { return request.find('\n') != std::string_view::npos; }
 
+std::string_view path_of(std::string_view request) {
+  const auto from = [](std::string_view text, std::size_t begin) { return text.substr(std::min(begin, text.size())); };
+  std::string_view path = request.substr(0, request.find_first_of("?\r\n"));
+  path = from(path, path.find_first_not_of(' ', path.find(' ')));
+  path = path.substr(0, path.find(' '));
+  if (const auto scheme = path.find("://"); scheme != std::string_view::npos) path = from(path, path.find('/', scheme + 3));
+  return path.substr(0, path.find_last_not_of('/') + 1);
+}
+
 struct Client {
   Descriptor socket;
   std::string peer;
@@ -74,7 +83,7 @@ bool Client::read(const HealthServer::Ask& ask) {
 }
 
 bool Client::respond(const HealthServer::Ask& ask) {
-  answer = answer_to(request, ask(peer));
+  answer = answer_to(request, ask(peer, path_of(request)));
   answered = true;
   return write();
 }

@@ -1,4 +1,4 @@
-// Answers the health checks of load balancers: HTTP, any method, any path, 200 or 503. One thread serves all of them, and a
+// Answers the health checks of load balancers: HTTP, any method, 200 or 503. One thread serves all of them, and a
 // client that is slow, or says nothing, keeps nobody else waiting. One that sends no request is answered, too.
 #pragma once
 
@@ -6,6 +6,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <string_view>
 
 #include "base/result.h"
 #include "watch/availability.h"
@@ -14,7 +15,8 @@ namespace plan::watch {
 
 class HealthServer {
  public:
-  using Ask = std::function<Availability(const std::string& peer)>;   // peer: the IP address of the client
+  // `peer`: the IP address of the client. `path`: without a query or a final slash.
+  using Ask = std::function<Availability(const std::string& peer, std::string_view path)>;
 
   // Listens on all addresses; port 0 takes a free one. `ask` is called by the thread for each request, and must not wait.
   static Result<std::unique_ptr<HealthServer>> listen(std::uint16_t port, Ask ask);

@@ -28,6 +28,8 @@ constexpr std::string_view kUsage =
     "\n"
     "  --no-agent-runs                 only inform the orchestrator, start no agent runs\n"
     "  --health-port PORT              answer health checks of load balancers: 200 when Synced and open to clients, else 503\n"
+    "                                  the path /writer has 200 on one member of the cluster\n"
+    "  --handover-timeout SECONDS      how long a writer that hands over waits for its clients (default: 3)\n"
     "  --available-when-donor          200 also while the member is a donor, or desynced\n"
     "  --unavailable-when-read-only    503 while the server is read-only\n"
     "  --probe PID                     check once whether this server serves a client: prints served, refused or unknown\n"
@@ -101,6 +103,10 @@ int main(int argc, char** argv) {
     } else if (word == "--probe" && has_value) {
       probed = read_positive<int>(words[++i]);
       if (!probed) return wrong_use("'" + std::string(words[i]) + "' is not a process ID");
+    } else if (word == "--handover-timeout" && has_value) {
+      const auto seconds = words[++i] == "0" ? std::optional(0) : read_positive<int>(words[i]);
+      if (!seconds) return wrong_use("'" + std::string(words[i]) + "' is not a number of seconds");
+      options.handover_timeout = std::chrono::seconds(*seconds);
     } else if (word == "--cards" && has_value) {
       options.cards = words[++i];
     } else if (word == "--health-port" && has_value) {

@@ -152,6 +152,7 @@ Result<Seen> Observer::look() {
 Seen Observer::State::seen_with(Server server, Answer answer, const std::string& invocation) {
   Seen seen{.server = server, .answer = std::move(answer), .agent = look_at_agent(), .boot_id = boot,
             .invocation = invocation};
+  if (seen.answer.sql == Sql::ok) seen.pid = last.main_pid;
   seen.replication = meter.measure(seen.answer, Clock::now());
   seen.gcache = gcache_meter.measure(seen.answer, Clock::now());
   seen.writes_stalled = stall_meter.is_stalled(seen.answer, Clock::now());

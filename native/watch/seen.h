@@ -93,6 +93,7 @@ struct Answer {
   std::vector<std::string> directories = {};        // where a commit writes
   std::optional<std::int64_t> weight = {};          // the provider's option pc.weight
   bool by_option_files = false;                     // root's login needed them
+  std::optional<std::string> node = {};             // wsrep_gcomm_uuid
 
   bool operator==(const Answer&) const = default;
 };
@@ -124,6 +125,16 @@ struct Probed {
   bool operator==(const Probed&) const = default;
 };
 
+// This member's part in the election of the writer
+struct WriterReport {
+  std::string role = {};      // "writer", "leaving", "candidate" or "ineligible"; empty while nobody asks for a writer
+  bool checked = false;       // a load balancer asks this member
+  bool unreachable = false;   // this member cannot reach the writer's health port
+  std::string error = {};
+
+  bool operator==(const WriterReport&) const = default;
+};
+
 struct Seen {
   Server server = Server::down;
   Answer answer;
@@ -140,6 +151,8 @@ struct Seen {
   bool writes_stalled = false;
   bool agent_runs = true;                      // the watcher starts them
   std::string health_port = {};                // Availability::cause; empty without a port
+  WriterReport writer = {};
+  int pid = 0;                                 // of the server that has answered
 
   bool operator==(const Seen&) const = default;
 };

@@ -6,6 +6,7 @@
 #include <csignal>
 #include <filesystem>
 #include <fstream>
+#include <functional>
 #include <system_error>
 
 #include <poll.h>
@@ -16,6 +17,7 @@
 #include "watch/board.h"
 #include "watch/check_log.h"
 #include "watch/descriptor.h"
+#include "watch/elector.h"
 #include "watch/health_server.h"
 #include "watch/log.h"
 
@@ -58,6 +60,7 @@ void drain(const Descriptor& events) {
 class Service {
  public:
   explicit Service(const Options& options) : options_(options), board_(options.cards, watcher_settings()) {}
+  ~Service() { elector_.stop(); }   // its thread asks the board, whose threads ask it
   Status run();
 
  private:
@@ -65,11 +68,15 @@ class Service {
   void open_health();
   [[nodiscard]] WatcherSettings watcher_settings() const;
   [[nodiscard]] Availability available(const std::vector<std::optional<Seen>>& seen) const;
-  Availability answer_check(const std::string& peer);
+  [[nodiscard]] bool is_disabled() const;
+  [[nodiscard]] std::string drained_invocation() const;
+  [[nodiscard]] Elector::Member candidate(const std::vector<std::optional<Seen>>& seen) const;
+  Availability answer_check(const std::string& peer, std::string_view path);
   void tell_systemd() const;
 
   const Options& options_;
   std::atomic<bool> port_closed_ = false;
+  Elector elector_{options_.health_port.value_or(0), options_.handover_timeout};
   Board board_;
   CheckLog checks_{options_.watcher.runs + "/health-checks.json"};   // used only by the thread of the next one
   std::unique_ptr<HealthServer> health_;
@@ -81,6 +88,7 @@ Status Service::run() {
   const auto events = watch_directory(options_.cards);   // before they are read, so that none is missed
   if (!events) return events.error();
   if (auto read = board_.read(); !read) return read;
+  if (options_.health_port) elector_.start([this] { return candidate(board_.seen(kFresh)); });
   open_health();
   delay_daemon(stop);
   sd_notify(0, "READY=1");
@@ -106,7 +114,7 @@ void Service::delay_daemon(const Descriptor& stop) const {
 
 void Service::open_health() {
   if (health_ || !options_.health_port) return;
-  auto opened = HealthServer::listen(*options_.health_port, [this](const std::string& peer) { return answer_check(peer); });
+  auto opened = HealthServer::listen(*options_.health_port, std::bind_front(&Service::answer_check, this));
   port_closed_ = !opened;
   if (!opened) {
     port_.say(Level::error, text_of(opened.error()));
@@ -121,22 +129,44 @@ WatcherSettings Service::watcher_settings() const {
   WatcherSettings settings = options_.watcher;
   if (options_.health_port) {
     settings.health_port = [this](const Seen& seen) { return port_closed_ ? "closed" : available({seen}).cause; };
+    settings.writer = [this](const Seen& seen) { return elector_.report(candidate({seen}).fitness); };
   }
   return settings;
 }
 
-Availability Service::available(const std::vector<std::optional<Seen>>& seen) const {
+bool Service::is_disabled() const {
   std::error_code unknown;
-  if (std::filesystem::exists(options_.maintenance, unknown)) return {false, "This node is manually disabled.", "disabled"};
-  std::string drained;
-  std::ifstream(options_.drained) >> drained;
-  return availability(seen, options_.rules, drained);
+  return std::filesystem::exists(options_.maintenance, unknown);
 }
 
-Availability Service::answer_check(const std::string& peer) {
-  Availability answer = available(board_.seen(kFresh));
-  checks_.record(peer, answer.available, CheckLog::Clock::now());
-  return answer;
+std::string Service::drained_invocation() const {
+  std::string drained;
+  std::ifstream(options_.drained) >> drained;
+  return drained;
+}
+
+Availability Service::available(const std::vector<std::optional<Seen>>& seen) const {
+  if (is_disabled()) return {false, "This node is manually disabled.", "disabled"};
+  return availability(seen, options_.rules, drained_invocation());
+}
+
+// A node has one database server. Its other members are arbitrators.
+Elector::Member Service::candidate(const std::vector<std::optional<Seen>>& seen) const {
+  for (const auto& one : seen) {
+    if (!one || one->answer.sql == Sql::none) continue;
+    const bool drained = !one->invocation.empty() && one->invocation == drained_invocation();
+    return {one, writer_fitness(*one, options_.rules, drained || is_disabled())};
+  }
+  return {};
+}
+
+// One load balancer may check several paths. The log has the general answer for each, which is what a drain changes.
+Availability Service::answer_check(const std::string& peer, std::string_view path) {
+  const auto seen = board_.seen(kFresh);
+  if (path == Elector::kMembersPath) return elector_.answer_member(candidate(seen).fitness);
+  const Availability general = available(seen);
+  checks_.record(peer, general.available, CheckLog::Clock::now());
+  return path == Elector::kPath ? elector_.answer_load_balancer(candidate(seen).fitness, general) : general;
 }
 
 void Service::tell_systemd() const {

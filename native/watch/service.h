@@ -1,6 +1,7 @@
 // galera-watch as a service: the cards, the health check, and what systemd wants to know.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -16,6 +17,7 @@ struct Options {
   WatcherSettings watcher = {};
   std::optional<std::uint16_t> health_port = {};   // nothing: no health check
   AvailabilityRules rules = {};
+  std::chrono::seconds handover_timeout{3};        // how long a leaving writer waits for its clients
   std::string maintenance = "/var/tmp/clustercheck.disabled";   // while this file exists, the member is not available
   std::string drained = "/var/lib/galera-member/drained";       // has the InvocationID of a server that is being drained
 };

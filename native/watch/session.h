@@ -1,4 +1,4 @@
-// A short connection to this member's database server. No call waits beyond the deadline.
+// A connection to this member's database server. No call waits beyond the deadline.
 #pragma once
 
 #include <chrono>
@@ -37,12 +37,15 @@ class Session {
   explicit Session(std::chrono::steady_clock::time_point deadline) : deadline_(deadline) {}
 
   SqlResult connect(const Endpoint& endpoint, const char* user, const char* password);
-  // As the account that root's option files name.
-  SqlResult connect_by_option_files(const std::string& socket) { return connect({socket}, nullptr, nullptr); }
+  // `by_option_files`: as the account that root's option files name.
+  SqlResult connect_as_root(const std::string& socket, bool by_option_files) {
+    return connect({socket}, by_option_files ? nullptr : "root", nullptr);
+  }
   // The server does not run init_connect for the new account.
   SqlResult change_user(const char* user, const char* password);
   // Stops at the first statement that fails.
   SqlResult run(const std::string& statements);
+  void set_deadline(std::chrono::steady_clock::time_point deadline) { deadline_ = deadline; }
   void close() { connection_.reset(); }
 
  private:

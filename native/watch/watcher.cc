@@ -49,7 +49,7 @@ struct Watcher::State {
   using Clock = Watcher::Clock;
   State(Card given, const std::string& name, const WatcherSettings& settings)
       : card(std::move(given)), runs_file(settings.runs + "/" + name + ".runs"), agent_runs(settings.agent_runs),
-        status_file(settings.runs + "/" + name + ".status"), health_port(settings.health_port),
+        status_file(settings.runs + "/" + name + ".status"), health_port(settings.health_port), writer(settings.writer),
         observer(card, settings.released, settings.components, settings.status, settings.probe),
         pacing(card.agent.interval, chance()), conditions(settings.unreachable),
         teller(card, [this] { alarm.ring(); }) {}
@@ -59,6 +59,7 @@ struct Watcher::State {
   const bool agent_runs;
   const std::string status_file;
   const std::function<std::string(const Seen&)> health_port;
+  const std::function<WriterReport(const Seen&)> writer;
   const Alarm alarm;
   const Clock::time_point created = Clock::now();
   std::atomic<bool> stopping = false;
@@ -140,6 +141,7 @@ void Watcher::State::look() {
   if (found) {
     found->agent_runs = agent_runs;
     if (health_port) found->health_port = health_port(*found);
+    if (writer) found->writer = writer(*found);
     publish(*found);
   }
   const std::lock_guard lock(mutex);

@@ -24,6 +24,7 @@ struct WatcherSettings {
   std::string unreachable = "/run/galera-member/unreachable"; // the members that the last agent run could not reach
   std::string probe = {};                                     // the directory of the client probe; empty: no probes
   std::function<std::string(const Seen&)> health_port = {};   // how that answers for a member in this state
+  std::function<WriterReport(const Seen&)> writer = {};
 };
 
 class Watcher {

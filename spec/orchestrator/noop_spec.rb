@@ -55,7 +55,8 @@ RSpec.describe '--noop' do
       [:start, [cluster], {}, /^to do it: leave out --noop\z/, :stop_cluster],
       [:statements, [], {}, /The archive ends/],
       [:status, [], {}, /^cluster_1: healthy/],
-      [:stop, [cluster], { yes: true }, dry_run]
+      [:stop, [cluster], { yes: true }, dry_run],
+      [:switchover, [cluster], { yes: true }, dry_run, :elect_writer]
     ],
     plan_process: [
       [:check, ['galera::arbitrator'], {}, /no errors/, :provide_modules],
@@ -91,6 +92,10 @@ RSpec.describe '--noop' do
     stub_const("#{galera}::Backup::PrivateCopy::RECORD", "#{directory}/record")
     write('state/emergency-plan.json', '{}')
     write('statedir/galera/member.json', JSON.generate(stored_state))
+  end
+
+  def elect_writer
+    members.elect('writer', 'candidate', 'candidate')
   end
 
   def stored_state

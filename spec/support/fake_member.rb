@@ -13,6 +13,8 @@ class FakeMember < ScriptedMember
   # it is restarted. +sighting+: more fields of its watcher's reports, which keep its agent from running.
   # +status_files+: those that its watcher sends, by name. +gauges+: what its watcher measures.
   attr_accessor :agent, :server, :breaks, :sighting, :status_files, :gauges
+  # Fields of its watcher's reports about the writer
+  attr_accessor :election
   # By task, the status with which a job ends
   attr_accessor :job_outcomes
 
@@ -39,7 +41,7 @@ class FakeMember < ScriptedMember
   def step
     seen = (server == 'running' ? RUNNING : { server: server, sql: 'none' }).merge(agent: agent, **sighting.to_h)
     target = "/plan/v1/processes/#{@certname}/#{ERB::Util.url_encode(RESOURCE)}/watch"
-    body = { protocol: 1, cluster: ReusableDaemon::TITLE, known: '', wait_ms: 0, seen: seen,
+    body = { protocol: 1, cluster: ReusableDaemon::TITLE, known: '', wait_ms: 0, seen: seen.merge(election.to_h),
              work: status_files.to_h, gauges: gauges }.compact
     asked = @daemon.parse(@daemon.post(target, body, @certname))['run']
     run_agent if asked && !sighting && agent == 'idle' && server != 'failed'

@@ -75,6 +75,12 @@ class FakeMembers
     raise "the cluster did not get there; its timeline is:\n#{timeline.join("\n")}"
   end
 
+  # The watchers report these roles, and that a load balancer checks them.
+  def elect(*roles, **fields)
+    @members.values.zip(roles) { |member, role| member.election = { writer: role, writer_checked: true, **fields } }
+    await { |now| now['members'].map { |row| row['writer'] } == roles }
+  end
+
   def await_health(health)
     await { |now| now['health'] == health }
   end

@@ -116,6 +116,12 @@ node default {
   }
 }
 
+node /^proxy\d/ {
+  galera::haproxy { lookup('lab::cluster'):
+    * => lookup('lab::proxy_parameters', { 'default_value' => {} }),
+  }
+}
+
 # The Puppet Server's host, which is the orchestrator's too.
 node 'puppet.lab.test' {
   class { 'galera::orchestrator':

@@ -1,29 +1,32 @@
 # frozen_string_literal: true
 
 require_relative 'bench_scenario'
-require_relative 'haproxy'
+require_relative 'planned_work_table'
 require_relative 'pooled_clients'
 
 module Lab
-  # Measures what pooled clients behind HAProxy notice of planned work.
+  # Measures what clients behind two HAProxies notice of planned work, and of a killed writer.
   class PlannedWorkBench < BenchScenario
     WORK = {
       'idle' => 'nothing, for comparison',
+      'reload' => 'systemctl reload of a proxy',
+      'proxy' => 'systemctl restart of a proxy',
+      'switchover' => 'puppet galera switchover',
       'restart' => 'puppet galera restart',
       'reboot' => 'puppet galera restart --reboot',
       'upgrade' => 'minor upgrade by package_ensure',
-      'systemctl' => 'systemctl restart, one after the other'
+      'systemctl' => 'systemctl restart, one after the other',
+      'kill' => 'kill -9 of the writer'
     }.freeze
-    GOAL_SECONDS = 0.5
     IDLE_TRANSACTIONS = 4000
     WARM_TRANSACTIONS = 1000
-    ROW = '%-40s %7s %9s %6s %14s %12s %19s %5s'
 
-    # `lifetime`: see PooledClients
-    def initialize(work:, lifetime:)
+    # `lifetimes`: see PooledClients
+    def initialize(work:, lifetimes:, handover_timeout: nil)
       super('planned-work')
       @work = work
-      @lifetime = lifetime
+      @lifetimes = lifetimes
+      @handover_timeout = handover_timeout
     end
 
     def run
@@ -34,35 +37,79 @@ module Lab
     private
 
     def measure
-      fresh_cluster(values)
-      expect_ok run_together
-      expect_whole
-      offer_newer_package if @work.include?('upgrade')
-      expect Status.query(member(1), PooledClients::SCHEMA), 'the tables could not be created'
-      proxy = Haproxy.new(server.machine, cluster.members, log_dir)
-      @clients = PooledClients.new(proxy, lifetime: @lifetime, log: File.join(log_dir, 'clients.log'))
-      proxy.keep { @clients.keep { @work.each { |name| @results[name] = period(name) } } }
-      expect_all_orders
+      with_proxies(values) do
+        start_proxies
+        offer_newer_package if @work.include?('upgrade')
+        expect Status.query(member(1), PooledClients::SCHEMA), 'the tables could not be created'
+        @lifetimes.each { |lifetime| measure_with(lifetime) }
+      end
       expect_whole
     end
 
+    def measure_with(lifetime)
+      work = lifetime == @lifetimes.first ? @work : @work - ['upgrade'] # there is only one newer package
+      before = orders(member(1))
+      @clients = PooledClients.new(proxies, lifetime: lifetime, log: File.join(log_dir, "clients-#{lifetime}.log"))
+      @clients.keep do
+        work.each { |name| @results[[name, lifetime]] = period(name) }
+        only_writer
+      end
+      expect_all_orders(before + @clients.committed)
+    end
+
     def values(parameters = {})
-      { 'galera::watcher::health_port' => 9200, 'member_parameters' => parameters }
+      ProxyHost::VALUES.merge('member_parameters' => parameters,
+                              'galera::watcher::handover_timeout' => @handover_timeout).compact
     end
 
     # A period ends when the clients have worked for a while after the last member is back.
     def period(name)
-      wait_for_orders(WARM_TRANSACTIONS)
-      @clients.end_period
+      @writer = only_writer
       before = database_pids
       began = Shell.now
       Shell.step(WORK.fetch(name)) { send("by_#{name}") }
       seconds = Shell.now - began
       wait_for_orders(WARM_TRANSACTIONS)
       result = @clients.end_period.merge('seconds' => seconds, 'load' => File.read('/proc/loadavg').to_f)
-      note result.to_s
-      expect_restarted_by_turns(before) unless %w[idle reboot].include?(name)
-      result
+      result['failover'] = failover_seconds(result) if name == 'kill'
+      expect_restarted_by_turns(before) if %w[restart upgrade systemctl].include?(name)
+      result.tap { note result.to_s }
+    end
+
+    # Between two periods, the clients of both proxies must commit on one member.
+    def only_writer
+      wait_for_orders(WARM_TRANSACTIONS)
+      routes = @clients.end_period['first_commits'].keys.map(&:split)
+      expect routes.size == proxies.size && routes.map(&:last).uniq.one?, "the proxies do not agree: #{routes}"
+      cluster.member(routes.first.last)
+    end
+
+    # From Galera's new Primary component to the first commit through the slower proxy
+    def failover_seconds(result)
+      route, time = result['first_commits'].reject { |one, _| one.end_with?(@writer.certname) }.max_by(&:last)
+      journal = cluster.member(route.split.last).run('journalctl', '-u', Settings::MARIADB_UNIT, '--output=short-unix')
+      (time / 1000.0) - journal.lines.grep(/New COMPONENT: primary = yes.*memb_num = 2/).last.to_f
+    end
+
+    def by_reload
+      proxies.first.systemctl('reload')
+    end
+
+    def by_proxy
+      proxies.first.systemctl('restart')
+    end
+
+    def by_switchover
+      planned('switchover', '--yes')
+      Shell.wait_until("the clients to leave #{@writer.name}", seconds: REPAIR_SECONDS, every: 1) do
+        Status.query(@writer, "SELECT COUNT(*) FROM information_schema.PROCESSLIST WHERE DB = 'pool'").to_i.zero?
+      end
+    end
+
+    def by_kill
+      signal_database(@writer, 'KILL')
+      await_writer(other_than: @writer)
+      await_end_of_work
     end
 
     def by_idle
@@ -104,26 +151,14 @@ module Lab
       Shell.wait_until("#{count} transactions", seconds: REPAIR_SECONDS, every: 1) { orders(member(1)) >= wanted }
     end
 
-    def expect_all_orders
+    def expect_all_orders(acknowledged)
       counts = cluster.members.map { |machine| orders(machine) }
-      expect counts.uniq.size == 1 && counts.first >= @clients.committed,
-             "#{@clients.committed} transactions were acknowledged, but the members have #{counts}"
+      expect counts.uniq.size == 1 && counts.first >= acknowledged,
+             "#{acknowledged} transactions were acknowledged, but the members have #{counts}"
     end
 
     def table
-      head = format(ROW, 'work', 'took', 'committed', 'failed', 'longest commit', "over #{GOAL_SECONDS} s",
-                    'longest transaction', 'load')
-      failures = @results.flat_map do |name, result|
-        result['failures'].map { |kind, count| "#{name}: #{count} failed at #{kind}" }
-      end
-      [head, *@results.map { |name, result| row(name, result) }, *failures,
-       "goal: 0 failed, and no commit over #{GOAL_SECONDS} s; the pool retires connections after #{@lifetime} s"]
-    end
-
-    def row(name, result)
-      commit, transaction = %w[commit transaction].map { |what| format('%.2f s', result["longest_#{what}"]) }
-      format(ROW, WORK.fetch(name), "#{result['seconds'].round} s", result['committed'], result['failures'].values.sum,
-             commit, result['slow_commits'], transaction, result['load'].round(1))
+      PlannedWorkTable.lines(@results.transform_keys { |name, lifetime| [WORK.fetch(name), lifetime] })
     end
   end
 end

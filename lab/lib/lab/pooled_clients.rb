@@ -3,7 +3,7 @@
 require 'json'
 
 module Lab
-  # The clients of bench/workloads/pool, which share a HikariCP pool behind an HAProxy.
+  # The clients of bench/workloads/pool, divided among some proxies.
   class PooledClients
     COUNT = 50
     ACCOUNT = 'pooled'
@@ -28,9 +28,10 @@ module Lab
       raise Error, 'HikariCP or its driver is not installed; run tools/install-dependencies --bench'
     end
 
-    # `lifetime`: the seconds after which the pool retires a connection. Errors and slow commits are written to `log`.
-    def initialize(proxy, lifetime:, log:)
-      @proxy = proxy
+    # `lifetime`: the seconds after which the pool retires a connection; 0 for no pool.
+    # Errors and slow commits are written to `log`.
+    def initialize(proxies, lifetime:, log:)
+      @proxies = proxies
       @lifetime = lifetime
       @log = log
       @committed = 0
@@ -38,9 +39,9 @@ module Lab
 
     # Runs them until the block ends.
     def keep
-      url = "jdbc:mariadb://#{@proxy.address}:#{Haproxy::PORT}/pool"
-      command = [*@proxy.inside, *JAVA, '-cp', JARS.join(':'), File.join(Settings.project_dir, SOURCE),
-                 url, ACCOUNT, COUNT.to_s, @lifetime.to_s]
+      urls = @proxies.map { |proxy| "jdbc:mariadb://#{proxy.address}:#{Haproxy::PORT}/pool" }
+      command = [*@proxies.first.inside, *JAVA, '-cp', JARS.join(':'), File.join(Settings.project_dir, SOURCE),
+                 urls.join(','), ACCOUNT, COUNT.to_s, @lifetime.to_s]
       IO.popen(command, 'r+', err: @log) do |process|
         @process = process
         yield
@@ -49,7 +50,8 @@ module Lab
       end
     end
 
-    # The figures since the last call: committed, failures, slow_commits, longest_commit and longest_transaction
+    # The figures since the last call: committed, failures, slow_commits, longest_commit, longest_transaction and
+    # first_commits
     def end_period
       @process.puts
       read_period

@@ -46,11 +46,17 @@ function row(member, cluster) {
   const several = cluster.members.some((one) => one.certname === member.certname && one.resource !== member.resource);
   return element('tr', { role: 'row', 'data-key': JSON.stringify([member.certname, member.resource]) },
     element('th', { role: 'rowheader', scope: 'row' }, element('div', {}, foreign(member.certname), several ? element('div', { class: 'quiet' }, foreign(member.resource)) : null)),
-    cell('State', element('div', { class: 'signed' }, sign(member.health), foreign(member.state ?? member.health)), planned(member)),
+    cell('State', element('div', { class: 'signed' }, sign(member.health), foreign(member.state ?? member.health)), writer(member), planned(member)),
     cell('Role', ...role(member)),
     cell('Position', ...position(member), member.old_position ? element('span', { class: 'quiet' }, ' (old)') : null),
     cell('Replication', ...replication(member)),
     cell('Agent', ...agent(member)));
+}
+
+/** @param {Member} member */
+function writer(member) {
+  if (member.writer !== 'writer' && member.writer !== 'leaving') return null;
+  return element('div', { class: 'quiet' }, member.writer === 'writer' ? 'writer' : 'writer, handing over');
 }
 
 /** @param {Member} member */

@@ -37,6 +37,27 @@ TEST(Availability, SaysWhetherADonorHasOnlyJustBecomeOne) {
   EXPECT_EQ(availability({seen}, {}).text, "Galera cluster node is not synced.");
 }
 
+TEST(WriterFitness, NeedsAServerWhoseWritesReplicate) {
+  Seen seen = *member("Primary", "Synced");
+  EXPECT_EQ(writer_fitness(seen, {}, false), Fitness::fit);
+  EXPECT_EQ(writer_fitness(seen, {}, true), Fitness::leaving);
+  seen.answer.settings["wsrep_on"] = "OFF";
+  EXPECT_EQ(writer_fitness(seen, {}, false), Fitness::unfit);
+  EXPECT_EQ(writer_fitness(*member("Primary", "Synced", true), {}, false), Fitness::unfit);
+  EXPECT_EQ(writer_fitness(*member("non-Primary", "Synced"), {}, true), Fitness::unfit);
+}
+
+TEST(WriterFitness, OutlastsAShortTransferAndAFullServer) {
+  Seen seen = *member("Primary", "Donor/Desynced");
+  seen.replication = Replication{.desynced_seconds = 14};
+  EXPECT_EQ(writer_fitness(seen, {}, false), Fitness::busy);
+  seen.replication = Replication{.desynced_seconds = 15};
+  EXPECT_EQ(writer_fitness(seen, {}, false), Fitness::unfit);
+  EXPECT_EQ(writer_fitness(seen, {.when_donor = true}, false), Fitness::busy);
+  seen.answer = {.sql = Sql::silent, .connections_full = true};
+  EXPECT_EQ(writer_fitness(seen, {}, false), Fitness::busy);
+}
+
 TEST(Availability, OfAReadOnlyServerIsAnOption) {
   EXPECT_TRUE(available(member("Primary", "Synced", true)));
   EXPECT_FALSE(available(member("Primary", "Synced", true), {.when_read_only = false}));

@@ -15,7 +15,9 @@ RSpec.describe 'Two operations at once' do
     [first, %i[refused waits ends].zip(cells).flat_map { |what, cell| cell.split(', ').product([what]) }.to_h]
   end
 
-  job = ->(task) { { send: { job_requests: { task: task, id: task, options: '{}', unavailable: [], silent: [] } } } }
+  job = lambda do |task|
+    { send: { job_requests: { task: task, id: task, options: '{}', unavailable: [], silent: [], member: 'db1' } } }
+  end
   turn = ->(name) { { run: name, event: 'service_refreshed' } }
   start = { id: 'e', number: 1, seqno: 7, present: %w[db1 db2 db3], absent: [] }
   started = cluster.dig('resources', 'Galera_observe', 'data').merge('emergency' => { start: start, order: '0.1' })
@@ -32,7 +34,7 @@ RSpec.describe 'Two operations at once' do
     'turn' => [turn.call('db3'), "$turn.of == 'db3'", 'db3 is restarting in its turn'],
     'bootstrap' => [{ send: { accepted_losses: 'db1' } }, '$choice'],
     'rebuild' => [{ send: { rebuild_requests: { member: 'db3' } } }, "known('db3').galera_rebuild"],
-    **%w[backup compare preview].to_h { |task| [task, [job.call(task), "$jobs['#{task}']"]] }
+    **%w[backup compare preview switchover].to_h { |task| [task, [job.call(task), "$jobs['#{task}']"]] }
   }
   seconds = firsts.transform_values(&:first).merge(
     'maintenance on' => { send: { maintenance_requests: { member: 'db2', reason: 'disks' } } },
@@ -51,15 +53,16 @@ RSpec.describe 'Two operations at once' do
   # The orchestrator asks for this veto with what the watchers see.
   job_veto = lambda do |first, second|
     status = "{ id => 'a', state => 'running', process => { alive => true } }"
-    seen = "{ recent => true, seen => { work => { 'job-#{first}' => #{status} } } }"
-    request = "{ task => '#{second}', id => 'b', options => '{}', unavailable => [], silent => [] }"
+    writer = "writer => 'candidate', writer_checked => true"
+    seen = "{ recent => true, seen => { #{writer}, work => { 'job-#{first}' => #{status} } } }"
+    request = "{ task => '#{second}', id => 'b', options => '{}', unavailable => [], silent => [], member => 'db1' }"
     "veto_operator_input('job_requests', #{request}, { known('db1').host => #{seen} })"
   end
 
   steps_of = lambda do |first, second|
     step, under_way, refusal = firsts.fetch(first)
     outcome = table.dig(first, second)
-    jobs = ([first, second] - %w[backup compare preview]).empty?
+    jobs = ([first, second] - %w[backup compare preview switchover]).empty?
     refused = outcome == :refused ? refusal : other_refusals[[first, second]]
     conditions = ["#{'!' if outcome == :ends}(#{under_way})"]
     conditions = ['true'] if undecided.include?([first, second])

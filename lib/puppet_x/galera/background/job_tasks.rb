@@ -9,6 +9,7 @@ require_relative '../backup/target'
 require_relative '../comparison/comparison'
 require_relative '../comparison/findings'
 require_relative '../doctor/member_checks'
+require_relative '../drain/switchover'
 require_relative '../restore/staging'
 require_relative '../mariadb/server'
 
@@ -56,6 +57,10 @@ module PuppetX
         def restore
           target = Backup::Target.from_h(source, @options['target'])
           Restore::Staging.new(server, @progress).prepare(source, target, owner: Backup::Repository.new(config))
+        end
+
+        def switchover
+          Switchover.new(server).call
         end
 
         private

@@ -32,10 +32,10 @@ module PuppetX
         @shown = {}
       end
 
-      # Returns what OperatorWord does. +members+ are then those that run the job.
-      def submit(apply: true)
+      # Returns what OperatorWord does. +members+ are then those that run the job. +terms+: more fields of the request.
+      def submit(apply: true, terms: {})
         @overview = with_puppet_errors { @api.overviews(@cluster, Health.new.max_age).first }
-        request = { 'task' => @task, 'id' => @id, 'options' => JSON.generate(@options),
+        request = { 'task' => @task, 'id' => @id, 'options' => JSON.generate(@options), **terms,
                     'unavailable' => names { |row| row['health'] != 'healthy' },
                     'silent' => names { |row| !Doctor::ClusterChecks.reporting?(row) } }
         word = Cli::JobSummary.attach(request, @options) do |value|

@@ -81,7 +81,8 @@ module PuppetX
         # What the last agent run waited for is over if the cluster is healthy now. A pause is no problem.
         waits_for = local && (problems.empty? || notices.any?) ? [] : written['waits_for']
         member = written.slice('certname', 'resource', 'plan', 'seen')
-                        .merge('role' => nil, 'state' => local ? local.state : written['states'].join(', '))
+                        .merge('role' => nil, 'state' => local ? local.state : written['states'].join(', '),
+                               'writer' => local&.writer)
         { 'cluster' => written['variables']['cluster'], 'state' => nil, 'size' => nil, 'notices' => notices,
           'members' => [member], 'backups' => [], 'decisions' => [], **verdict(written, waits_for, problems) }
       end
@@ -156,7 +157,14 @@ module PuppetX
       end
 
       def details_of(cluster)
-        Plan::Table.lines(rows_of(cluster['members'])) + cluster['backups'].flat_map { |one| BackupStatus.lines(one) }
+        Plan::Table.lines(rows_of(cluster['members'])) + writer_lines(cluster['members']) +
+          cluster['backups'].flat_map { |one| BackupStatus.lines(one) }
+      end
+
+      def writer_lines(members)
+        members.select { |member| %w[writer leaving].include?(member['writer']) }.map do |member|
+          Plan::Table.printable("writer: #{member['certname']}#{', handing over' if member['writer'] == 'leaving'}")
+        end
       end
 
       def reasons_of(cluster)

@@ -30,6 +30,10 @@ module PuppetX
         @state ||= Unit.new(@service).look.running? ? running_state : 'stopped'
       end
 
+      def writer
+        report.dig('seen', 'writer')
+      end
+
       # Each has 'health', 'text' and 'next'. Empty if the cluster is healthy.
       def problems
         [own_problem, cluster_problem].compact

@@ -47,6 +47,8 @@ module PuppetX
       # +task+: 'restart' or 'reboot'. +member+: nil for all.
       def restart(task, member, allow_read_only: false)
         request = { 'task' => task, 'member' => member, **terms_of_stop(allow_read_only) }
+        writer = rows.find { |row| row['writer'] == 'writer' }
+        request['writer'] = writer['certname'] if writer
         submit('restart_requests', member, request) { follow_restarts(task) }
       end
 
@@ -154,7 +156,8 @@ module PuppetX
       end
 
       def remaining(overview, task)
-        overview['members'].select { |row| row['planned'] == task }.map { |row| row['certname'] }.sort
+        overview['members'].select { |row| row['planned'] == task }
+                           .map { |row| [row['restart_order'].to_i, row['certname']] }.sort.map(&:last)
       end
 
       def failed?(overview, name)

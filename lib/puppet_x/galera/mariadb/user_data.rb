@@ -15,7 +15,7 @@ module PuppetX
         help_(category|keyword|relation|topic)|host|(innodb_)?(index|table)_stats|ndb_binlog_index|
         password_reuse_check_history|plugin|proc|procs_priv|proxies_priv|roles_mapping|server(s|_cost)|
         slave_(master|relay_log|worker)_info|slow_log|spider_\w+|tables_priv|time_zone\w*|transaction_registry|user|
-        wsrep_\w+|galera_(start|comparison(_gate)?|backup_(claims|repositories)|archive)
+        wsrep_\w+|galera_(start|writer|comparison(_gate)?|backup_(claims|repositories)|archive)
       )\z/x.freeze
       # What the installed release makes there, which may be a newer one.
       SYSTEM_SCRIPTS = '/usr/share/{mysql,mariadb}/{mysql,mariadb}_system_tables.sql'

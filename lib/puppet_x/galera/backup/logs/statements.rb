@@ -16,7 +16,7 @@ module PuppetX
         class Statements
           DEFAULT_LIMIT = 50
           DEFAULT_WINDOW = 300
-          OWN_TABLES = /\bmysql\.galera_(archive|backup_\w+|start|comparison\w*)\b/.freeze
+          OWN_TABLES = /\bmysql\.galera_(archive|backup_\w+|start|writer|comparison\w*)\b/.freeze
           SEGMENTS_AT_ONCE = 16
           BYTES_AT_ONCE = 64 << 20
           # Without a time, so much is searched for transactions at most. That many segments are about a day.

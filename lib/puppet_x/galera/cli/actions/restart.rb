@@ -9,6 +9,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     description <<-TEXT
       Each member is drained and restarted; the next one waits until it is Synced and takes clients again. If a member
       does not come back, no other one is restarted until it does. The command is refused unless all members serve.
+      The writer goes last.
 
       Exit codes: 0 if the work has finished or was only shown, 1 if it was refused, 2 if a member has failed or is not
       back in time. Interrupting the command does not cancel the work; --cancel does.

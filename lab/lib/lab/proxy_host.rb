@@ -1,0 +1,53 @@
+# frozen_string_literal: true
+
+require_relative 'debian_packages'
+
+module Lab
+  # A machine whose catalog has galera::haproxy.
+  class ProxyHost
+    NAMES = %w[proxy1 proxy2].freeze
+    UNIT = "galera-haproxy-#{Settings::CLUSTER}"
+    RULE = { 'name' => 'proxies', 'routes' => '/plan/v1/clusters/*/overview', 'allow' => '/proxy.*/' }.freeze
+    # What members and orchestrator need for it
+    VALUES = { 'galera::watcher::health_port' => 9200,
+               'orchestrator_parameters' => { 'authorization' => [RULE] } }.freeze
+
+    attr_reader :machine
+
+    # Yields new machines that can install HAProxy, and removes them afterwards.
+    def self.provide(cluster)
+      hosts = NAMES.map { |name| new(Machine.new(name)) }
+      cluster.renew(NAMES)
+      yield hosts.each(&:offer_packages)
+    ensure
+      cluster.remove(hosts.map(&:machine).select(&:exist?))
+    end
+
+    def initialize(machine)
+      @machine = machine
+    end
+
+    def address
+      machine.address
+    end
+
+    # The prefix of a command that can reach it
+    def inside
+      ['nsenter', "--net=#{Network.namespace_path(Settings::SERVER)}"]
+    end
+
+    def systemctl(verb)
+      machine.run('systemctl', verb, UNIT)
+    end
+
+    def offer_packages
+      platform = machine.platform
+      installed = Roots.provide([platform.name]).fetch(platform.name)
+      packages = DebianPackages.once("#{installed}-haproxy", installed: installed, from: platform,
+                                                             command: %w[install haproxy])
+      Shell.run('cp', '-rT', packages, File.join(machine.disk, '/srv/haproxy'))
+      machine.write('/etc/apt/sources.list', "deb [trusted=yes] file:/srv/haproxy ./\n")
+      machine.run('apt-get', '-qq', 'update')
+    end
+  end
+end

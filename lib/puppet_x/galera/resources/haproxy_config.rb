@@ -1,0 +1,98 @@
+# frozen_string_literal: true
+
+require 'socket'
+require 'timeout'
+require_relative '../../plan/operator'
+
+module PuppetX
+  module Galera
+    # Fills the configuration of galera::haproxy with the cluster's members. The present file is the memory: a server
+    # leaves it only when the orchestrator lists a complete cluster without it.
+    #
+    # An error in a Deferred function would end the whole agent run, so failures are warnings.
+    class HaproxyConfig
+      PLACE = /^  # members\n/.freeze
+      SERVER = /^  server (\S+) \[?([\h.:]+)\]?:\d+$/.freeze
+      SECONDS = 20
+      MAX_AGE = 3600
+      # HAProxy's check of the file fails with this message, and so does only this resource.
+      NO_MEMBERS = %(  .alert "no member of the cluster is known yet: see the warning of this agent run"\n)
+      ACCESS = "this host needs the route /plan/v1/clusters/*/overview in 'authorization' of galera::orchestrator"
+
+      def initialize(source)
+        @source = source
+        @known = File.exist?(source['path']) ? File.binread(source['path']).scan(SERVER).to_h : {}
+      end
+
+      def fill(template)
+        lines = servers.sort.map do |name, address|
+          "  server #{name} #{Addrinfo.tcp(address, @source['member_port']).inspect_sockaddr}\n"
+        end
+        template.gsub(PLACE) { lines.empty? ? NO_MEMBERS : lines.join }
+      end
+
+      private
+
+      # By name, the IP address
+      def servers
+        overview = read_overview or return @known
+
+        rows = overview['members'].select { |row| row['address'] }
+        warn_of("the orchestrator lists no address; run 'puppet agent -t' there and on the members") if rows.empty?
+        listed = rows.to_h { |row| [name_of(row), address_of(row)] }.compact
+        check_ports(rows.select { |row| row['health'] == 'healthy' }.filter_map { |row| listed[name_of(row)] })
+        return listed if listed.any? && complete?(overview)
+
+        @known.reject { |_, address| listed.value?(address) }.merge(listed)
+      end
+
+      def read_overview
+        Timeout.timeout(SECONDS, Plan::Operator::Failed, "the orchestrator did not answer in #{SECONDS} s") do
+          Plan::Operator.at(@source['orchestrator']).overviews(@source['cluster'], MAX_AGE).first
+        end
+      rescue Plan::Operator::Failed, Plan::Operator::UnknownCluster, Puppet::Error => e
+        warn_of("cannot get the members: #{e.message}; #{@known.empty? ? ACCESS : 'it keeps those that it has'}")
+        nil
+      end
+
+      # After a loss of its store, the orchestrator learns of the members one by one.
+      def complete?(overview)
+        overview['members'].count { |row| row['role'] } >= overview['size'].to_i
+      end
+
+      def name_of(row)
+        row['certname'].gsub(/[^\w.-]/, '_')
+      end
+
+      # HAProxy would resolve a name only when it starts, and not start if that fails.
+      def address_of(row)
+        known = @known[name_of(row)]
+        found = Addrinfo.getaddrinfo(row['address'].delete('[]'), nil, nil, :STREAM).map(&:ip_address)
+        found.find { |address| address == known } || found.min_by { |address| address.count(':') }
+      rescue SocketError, ArgumentError => e
+        warn_of("cannot resolve #{row['address'].inspect}, the address of #{name_of(row)}: #{e.message}")
+        known
+      end
+
+      def check_ports(addresses)
+        port = @source['health_port']
+        closed = addresses.reject { |address| open?(address, port) }
+        return if closed.empty?
+
+        warn_of("port #{port} does not answer on #{closed.join(', ')}, so no client is sent there; set " \
+                "'galera::watcher::health_port: #{port}' for the members, and open that port for this host")
+      end
+
+      def open?(address, port)
+        Addrinfo.tcp(address, port).connect(timeout: 2).close
+        true
+      rescue SystemCallError, IOError
+        false
+      end
+
+      def warn_of(text)
+        Puppet.warning("Galera::Haproxy[#{@source['cluster']}]: #{text}")
+      end
+    end
+  end
+end

@@ -1,0 +1,120 @@
+# @summary An HAProxy that sends all clients to the writer of a cluster. The title is the cluster's name.
+#
+# It is a service of its own, `galera-haproxy-NAME`, so it runs beside an HAProxy that puppetlabs-haproxy or anything else
+# configures. It needs HAProxy 2.6 or newer.
+#
+# Each agent run gets the members from the orchestrator, and keeps those that it has if that fails. Allow this host's
+# certificate the route `/plan/v1/clusters/*/overview` in `authorization` of `galera::orchestrator`, and set
+# `galera::watcher::health_port` on the members.
+#
+# @param ensure
+#   `absent` removes the service. The package stays.
+# @param bind
+#   Where clients connect to reach the writer. On a member, MariaDB has port 3306. A change restarts the service.
+# @param read_bind
+#   Where clients connect to be spread over all members. Default: nowhere. A change restarts the service.
+# @param member_port
+#   The members' port for clients.
+# @param health_port
+#   The members' `galera::watcher::health_port`.
+# @param connect_wait
+#   For how many seconds a new connection waits while there is no writer. Keep it above
+#   `galera::watcher::handover_timeout`.
+# @param max_connections
+#   How many clients it serves at once. Further ones wait.
+# @param orchestrator_url
+#   The URL of the orchestrator. Default: port 8146 of the node's Puppet Server.
+#
+# @example On a proxy host
+#   galera::haproxy { 'cluster_1': }
+#
+# @example On each application server
+#   galera::haproxy { 'cluster_1':
+#     bind      => '127.0.0.1:3306',
+#     read_bind => '127.0.0.1:3307',
+#   }
+define galera::haproxy (
+  Enum['present', 'absent']          $ensure           = 'present',
+  Galera::Listen_address             $bind             = '0.0.0.0:3306',
+  Optional[Galera::Listen_address]   $read_bind        = undef,
+  Integer[1, 65535]                  $member_port      = 3306,
+  Integer[1, 65535]                  $health_port      = 9200,
+  Integer[1, 600]                    $connect_wait     = 45,
+  Integer[1]                         $max_connections  = 4096,
+  Optional[Galera::Orchestrator_url] $orchestrator_url = undef,
+) {
+  $cluster = assert_type(Galera::Cluster_title, $title) |$_expected, $_actual| {
+    fail("The title of galera::haproxy must be the name of a cluster, not '${title}'")
+  }
+  $service = "galera-haproxy-${cluster}"
+  $config  = "/etc/${service}.cfg" # sites purge /etc/haproxy, or load all files in it
+  $unit    = "/etc/systemd/system/${service}.service"
+
+  exec { "reload systemd for ${service}":
+    command     => 'systemctl daemon-reload',
+    path        => ['/usr/bin', '/bin'],
+    refreshonly => true,
+    subscribe   => File[$unit],
+  }
+
+  if $ensure == 'absent' {
+    service { "${service}.service":
+      ensure => stopped,
+      enable => false,
+    }
+    -> file { [$config, $unit]:
+      ensure => absent,
+    }
+  } else {
+    galera::shared_resource('package', 'haproxy', { 'ensure' => 'installed' })
+
+    $template = epp('galera/haproxy.cfg.epp', {
+        'service'         => $service,
+        'bind'            => $bind,
+        'read_bind'       => $read_bind,
+        'health_port'     => $health_port,
+        'connect_wait'    => $connect_wait,
+        'max_connections' => $max_connections,
+    })
+    $source = {
+      'cluster'      => $cluster,
+      'orchestrator' => $orchestrator_url.then |$urls| { [$urls].flatten.join(',') },
+      'path'         => $config,
+      'member_port'  => $member_port,
+      'health_port'  => $health_port,
+    }
+
+    # A reload that cannot open a port fails unnoticed. The unit names the ports, so that a new one causes a restart.
+    file {
+      default:
+        ensure => file,
+        owner  => 'root',
+        group  => 'root',
+        mode   => '0644';
+      $config:
+        content      => Deferred('galera::haproxy_config', [$template, $source]),
+        validate_cmd => '/usr/sbin/haproxy -c -f %',
+        require      => Package['haproxy'];
+      $unit:
+        content => epp('galera/galera-haproxy.service.epp', {
+            'service' => $service,
+            'config'  => $config,
+            'binds'   => [$bind, $read_bind].filter |$address| { $address != undef },
+        }),
+        require => File[$config];
+    }
+
+    exec { "reload ${service}":
+      command     => "systemctl reload ${service}.service",
+      onlyif      => "systemctl is-active --quiet ${service}.service",
+      path        => ['/usr/bin', '/bin'],
+      refreshonly => true,
+      subscribe   => File[$config],
+    }
+    -> service { "${service}.service":
+      ensure    => running,
+      enable    => true,
+      subscribe => Exec["reload systemd for ${service}"],
+    }
+  }
+}

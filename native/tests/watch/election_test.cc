@@ -1,0 +1,183 @@
+#include "watch/election.h"
+
+#include <array>
+#include <random>
+
+#include <gtest/gtest.h>
+
+namespace plan::watch {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr auto kStep = 250ms;
+
+// The members "0", "1" and "2" share a row, and a virtual clock.
+class FakeCluster {
+ public:
+  struct Member {
+    std::optional<Election> watcher;
+    Fitness fitness = Fitness::fit;
+    bool in_component = true, checked = true, port_open = true, writes = false, can_commit = true;
+  };
+
+  FakeCluster() {
+    for (auto& member : members) start(member);
+    run(1s);
+  }
+
+  void start(Member& member) {
+    const auto confirms = [this](const std::string& url) {
+      const Member& asked = members.at(std::stoul(url));
+      return asked.port_open && (has(asked, Role::writer) || has(asked, Role::leaving));
+    };
+    member.watcher.emplace(3s, Election::Probes{confirms, [&member] { return member.writes; }});
+  }
+
+  // In each step all read the same row, and the first write wins.
+  void run(std::chrono::milliseconds time) {
+    for (const auto end = now_ + time; now_ < end; now_ += kStep) {
+      const WriterRow read = row;
+      for (std::size_t i = 0; i < members.size(); ++i) step(members.at(i), std::to_string(i), read);
+      ASSERT_LE(with(Role::writer).size(), 1U);
+    }
+  }
+
+  [[nodiscard]] std::string with(Role role) const {
+    std::string names;
+    for (std::size_t i = 0; i < members.size(); ++i) names += has(members.at(i), role) ? std::to_string(i) : "";
+    return names;
+  }
+
+  std::string writer_after(std::chrono::milliseconds time) {
+    run(time);
+    return with(Role::writer);
+  }
+
+  void switch_to(const std::string& name) {
+    row.successor = name;
+    ++row.version;
+  }
+
+  std::array<Member, 3> members;
+  WriterRow row;
+
+ private:
+  static bool has(const Member& member, Role role) { return member.watcher && member.watcher->role() == role; }
+
+  void step(Member& member, const std::string& name, const WriterRow& read) {
+    if (!member.watcher) return;
+    const bool left = !read.writer.node.empty() && !members.at(std::stoul(read.writer.node)).in_component;
+    const Fitness fitness = member.in_component ? member.fitness : Fitness::unfit;
+    const auto wanted = member.watcher->step({read, left, {name, name, name}, fitness, member.checked}, now_);
+    if (!wanted || !member.can_commit || wanted->version != row.version) return;
+    row = *wanted;
+    ++row.version;
+  }
+
+  Election::Time now_ = Election::Time() + 1h;
+};
+
+class Elections : public testing::Test, protected FakeCluster {};
+
+TEST_F(Elections, WriteOnceInAnIdleCluster) {
+  EXPECT_EQ(writer_after(10min), "0");
+  EXPECT_EQ(row.version, 1);
+}
+
+TEST_F(Elections, ReplaceAWriterThatHasLeftAtOnceAndDoNotMoveBack) {
+  members[0].in_component = false;
+  EXPECT_EQ(writer_after(2 * kStep), "1");
+  members[0].in_component = true;
+  EXPECT_EQ(writer_after(10min), "1");
+}
+
+TEST_F(Elections, KeepTheWriterThroughARestartOfItsWatcherButNotWithoutOne) {
+  members[0].watcher.reset();
+  run(2s);
+  start(members[0]);
+  EXPECT_EQ(writer_after(10s), "0");
+  members[0].watcher.reset();
+  EXPECT_EQ(writer_after(4s), "1");
+}
+
+TEST_F(Elections, ReplaceAWriterThatCannotEvenHandOver) {
+  members[0].can_commit = false;
+  members[0].fitness = Fitness::leaving;
+  EXPECT_EQ(writer_after(5s), "1");
+}
+
+TEST_F(Elections, WorkSlowlyThroughAFirewall) {
+  for (auto& member : members) member.port_open = false;
+  EXPECT_EQ(writer_after(5min), "0");
+  EXPECT_LE(row.version, 21);
+  EXPECT_TRUE(members[2].watcher->writer_is_unreachable());
+  members[0].fitness = Fitness::unfit;
+  EXPECT_EQ(writer_after(34s), "1");
+}
+
+TEST_F(Elections, HandOverWhenTheClientsHaveStoppedWriting) {
+  members[0].writes = true;
+  members[0].fitness = Fitness::leaving;
+  EXPECT_EQ(writer_after(1500ms), "");
+  EXPECT_EQ(with(Role::leaving), "0");
+  members[0].writes = false;
+  EXPECT_EQ(writer_after(1250ms), "1");
+}
+
+TEST_F(Elections, HandOverToTheNamedMemberAfterTheTimeout) {
+  members[0].writes = true;
+  switch_to("2");
+  EXPECT_EQ(writer_after(3s), "");
+  EXPECT_EQ(writer_after(1s), "2");
+  EXPECT_EQ(with(Role::former), "0");
+  run(Election::kGrace);
+  EXPECT_EQ(with(Role::other), "01");
+}
+
+TEST_F(Elections, DoNotWaitLongForANamedMemberThatIsGone) {
+  switch_to("no such member");
+  EXPECT_EQ(writer_after(4s), "0");
+  EXPECT_EQ(row.successor, "");
+}
+
+TEST_F(Elections, PreferAFitMemberAndNeverChooseOneThatNoLoadBalancerChecks) {
+  members[1].fitness = Fitness::busy;
+  members[0].in_component = false;
+  EXPECT_EQ(writer_after(1s), "2");
+  members[0].in_component = true;
+  members[0].checked = false;
+  members[2].in_component = false;
+  EXPECT_EQ(writer_after(3s), "1");
+}
+
+TEST_F(Elections, KeepAServingWriterThatCannotReadTheRow) {
+  members[0].watcher->step_without_row(Fitness::busy);
+  EXPECT_EQ(with(Role::writer), "0");
+  members[0].watcher->step_without_row(Fitness::leaving);
+  EXPECT_EQ(with(Role::other), "012");
+}
+
+TEST_F(Elections, AlwaysEndWithOneWriterThatStays) {
+  std::mt19937 random(1);
+  const auto mostly = [&] { return random() % 4 != 0; };
+  for (int round = 0; round < 200; ++round) {
+    for (int change = 0; change < 8; ++change) {
+      Member& member = members.at(random() % 3);
+      member = {member.watcher, static_cast<Fitness>(random() % 4), mostly(), mostly(), mostly(), mostly(), mostly()};
+      if (!mostly()) member.watcher.reset();
+      if (!mostly()) start(member);
+      if (!mostly()) switch_to(std::to_string(random() % 4));
+      run(kStep * static_cast<int>(random() % 16));
+    }
+    Member& healthy = members.at(random() % 3);
+    healthy = {.watcher = healthy.watcher};
+    if (!healthy.watcher) start(healthy);
+    const std::string writer = writer_after(40s);
+    ASSERT_EQ(writer.size(), 1U) << round;
+    ASSERT_EQ(writer_after(40s), writer) << round;
+  }
+}
+
+}  // namespace
+}  // namespace plan::watch

@@ -1,0 +1,71 @@
+// Runs this member's Election in a thread of its own, and answers the health checks that ask for the writer.
+//
+// It does nothing before the first such check, so a cluster without them gets no table and no writes. Any thread may
+// call it, and no call waits.
+#pragma once
+
+#include <chrono>
+#include <condition_variable>
+#include <cstdint>
+#include <functional>
+#include <mutex>
+#include <optional>
+#include <string_view>
+#include <thread>
+
+#include "watch/election.h"
+#include "watch/log.h"
+#include "watch/writer_table.h"
+
+namespace plan::watch {
+
+class Elector {
+ public:
+  static constexpr std::string_view kPath = "/writer";
+  static constexpr std::string_view kMembersPath = "/writer/confirm";  // what other members ask
+
+  struct Member {
+    std::optional<Seen> seen;
+    Fitness fitness = Fitness::unfit;
+  };
+
+  Elector(std::uint16_t health_port, std::chrono::seconds handover_timeout);
+  ~Elector();
+  Elector(const Elector&) = delete;
+  Elector& operator=(const Elector&) = delete;
+
+  // The thread calls `member` until `stop` returns.
+  void start(std::function<Member()> member);
+  void stop();
+
+  // `general`: the answer for all other paths.
+  [[nodiscard]] Availability answer_load_balancer(Fitness fitness, const Availability& general);
+  [[nodiscard]] Availability answer_member(Fitness fitness);
+  [[nodiscard]] WriterReport report(Fitness fitness) const;
+
+ private:
+  using Clock = std::chrono::steady_clock;
+
+  void run(const std::function<Member()>& member);
+  Status step(const Member& member, bool checked);
+  void publish(const Status& outcome);
+  void activate();
+  [[nodiscard]] bool is_checked() const;
+
+  // The thread's
+  WriterTable table_;
+  Election election_;
+  std::optional<Clock::time_point> failing_since_;
+  Topic failure_;
+
+  mutable std::mutex mutex_;  // guards all below
+  std::condition_variable wakeup_;
+  bool active_ = false, stopping_ = false;
+  std::optional<Clock::time_point> checked_at_;
+  std::optional<Role> role_;  // nothing before the first step
+  bool writer_is_unreachable_ = false;
+  std::string error_;
+  std::thread thread_;
+};
+
+}  // namespace plan::watch

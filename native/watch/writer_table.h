@@ -1,0 +1,49 @@
+// The table mysql.galera_writer on this member's server, over one connection that is kept.
+//
+// One thread owns it. Each call returns within a few seconds, and after a failed one the next `open` connects again.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "base/result.h"
+#include "watch/election.h"
+#include "watch/seen.h"
+#include "watch/session.h"
+
+namespace plan::watch {
+
+class WriterTable {
+ public:
+  // The code of an error that means that the server is not Primary, or has ended.
+  static constexpr const char* kNotServing = "writer.not_serving";
+
+  explicit WriterTable(std::uint16_t health_port) : health_port_(health_port) {}
+
+  // Returns what this member would write into the row.
+  Result<WriterIdentity> open(const Seen& seen);
+  Result<WriterRow> read();
+  // Call it after `read`: the list of members is then at least as new as the row. False if that is not known.
+  bool has_left(const std::string& node);
+  // Replaces the row if it still has this version. It is no error that another member was faster.
+  Status replace(const WriterRow& row);
+  bool has_local_writes();
+
+ private:
+  using Clock = std::chrono::steady_clock;
+
+  SqlResult run(const std::string& statements);
+  SqlResult create();
+
+  const std::uint16_t health_port_;
+  std::optional<Session> session_;
+  WriterIdentity self_;
+  std::string replicated_;
+  Clock::time_point no_create_before_{};
+  std::chrono::seconds create_pause_{1};
+  SqlResult created_;
+};
+
+}  // namespace plan::watch

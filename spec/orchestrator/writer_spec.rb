@@ -1,0 +1,110 @@
+# frozen_string_literal: true
+
+require 'spec_helper'
+require 'stringio'
+require_relative '../support/fake_members'
+require_relative '../support/operator_host'
+%w[cli/planned_work cli/switchover_command resources/haproxy_config].each do |file|
+  require_relative "../../lib/puppet_x/galera/#{file}"
+end
+
+RSpec.describe 'The writer' do
+  galera = PuppetX::Galera
+  db1, db2, db3 = FakeMembers::NAMES
+
+  before(:all) do
+    @daemon = ReusableDaemon.new
+    @host = OperatorHost.new(@daemon)
+  end
+
+  after(:all) do
+    @daemon.stop
+    @host.remove
+  end
+
+  let(:addresses) { { db1 => '127.0.0.1', db2 => '[::1]', db3 => '127.0.0.3' } }
+  let!(:members) { FakeMembers.new(@daemon, addresses.transform_values { |address| { address: address } }) }
+  let(:url) { "https://localhost:#{@daemon.port}" }
+  let(:api) { PuppetX::Plan::Operator.new(url) }
+
+  before do
+    { hostcert: @host.path('host.pem'), hostprivkey: @host.path('host.key'), localcacert: @daemon.ca,
+      certificate_revocation: false, ssldir: @host.path('ssl') }.each { |name, value| Puppet[name] = value }
+  end
+
+  after { members.stop }
+
+  define_method(:status) { galera::ClusterStatus.table(galera::ClusterStatus.of('cluster_1', api)) }
+
+  define_method(:switchover) do |*names, **options|
+    galera::Cli::SwitchoverCommand.new('cluster_1', { orchestrator: url, **options }).call(names)
+  end
+
+  it 'is in the status, with what keeps clients from it' do
+    expect(status).not_to include('writer')
+    members.elect('candidate', 'writer', 'ineligible')
+    expect(status).to match(/\Acluster_1: healthy(?!.*notice).*^  writer: #{db2}\z/m)
+    members.elect('ineligible', 'ineligible', 'candidate', writer_error: 'The table is full')
+    expect(status).to match(/degraded.*no member that reports is the writer.*The table is full/m)
+    members.elect('writer', 'writer', 'ineligible', writer_unreachable: true)
+    members[db3].election = nil
+    members.await { |now| now['members'].last['writer'].nil? }
+    expect(status).to include("#{db1}, #{db2} cannot reach", "checks /writer on #{db3}", "#{db1}, #{db2} each report")
+  end
+
+  it 'is restarted last' do
+    members.elect('writer', 'candidate', 'candidate')
+    progress = StringIO.new
+    result = galera::PlannedWork.new(api, 'cluster_1', apply: true, patience: 60, out: progress).restart('restart', nil)
+    expect([result['finished'], members.work.map(&:first)]).to eq([true, [db2, db3, db1]])
+    expect(progress.string).not_to include("restart of #{db1}, then")
+  end
+
+  it 'moves by a switchover, and only to a candidate' do
+    expect { switchover(db2) }.to raise_error(/declare galera::haproxy/)
+    members.elect('writer', 'ineligible', 'ineligible')
+    expect { switchover }.to raise_error(/no other member can be the writer/)
+    expect { switchover(db2) }.to raise_error(/#{db2} cannot be the writer/)
+    expect(switchover(db1)['said']).to eq(["#{db1} is the writer already"])
+    members.elect('writer', 'ineligible', 'candidate')
+    members[db3].job_outcomes = { 'switchover' => { state: 'done', result: { writer: db3 } } }
+    expect(switchover(yes: true)).to include('member' => db3, 'finished' => true, 'said' => [/from #{db1} to #{db3}/])
+  end
+
+  describe 'and the members in the configuration of HAProxy' do
+    let(:health) { TCPServer.new('127.0.0.1', 0) }
+    let(:former) { "  server db9 127.0.0.9:3307\n" }
+    let(:present) { "  server #{db1} 127.0.0.1:3307\n  server #{db2} [::1]:3307\n  server #{db3} 127.0.0.3:3307\n" }
+    let(:warnings) { [] }
+
+    before { allow(Puppet).to receive(:warning) { |text| warnings << text } }
+    after { health.close }
+
+    define_method(:servers_after) do |old, cluster = 'cluster_1'|
+      galera::HaproxyConfig.new('cluster' => cluster, 'orchestrator' => url, 'path' => @host.write('proxy.cfg', old),
+                                'member_port' => 3307, 'health_port' => health.addr[1]).fill("  # members\n")
+    end
+
+    it 'follow a complete cluster, with a warning about closed health ports' do
+      expect(servers_after(former)).to eq(present)
+      expect(warnings).to match([/does not answer on ::1, 127.0.0.3/])
+    end
+
+    it 'stay while the orchestrator lacks a member, or the cluster' do
+      members.request('exclusions', db3)
+      expect(servers_after(present + former)).to eq(present + former)
+      expect(servers_after(present, 'other')).to eq(present)
+      expect(servers_after('', 'other')).to start_with('  .alert')
+      expect(warnings.last(2)).to match([/it keeps those/, /no cluster 'other'/])
+    end
+
+    context 'with a member that has sent a line of configuration as its address' do
+      let(:addresses) { super().merge(db3 => "x\0\n  bind :22") }
+
+      it 'keep its last address' do
+        expect(servers_after(present)).to eq(present)
+        expect(warnings).to include(/cannot resolve/)
+      end
+    end
+  end
+end
