@@ -61,7 +61,7 @@ module Lab
       make_server = -> { server.up(platform_of(Settings::SERVER), trees.fetch(server_root), release) }
       Shell.in_parallel([make_server, -> { up_members(names, trees) }], &:call)
       server.environment.write('cluster_size' => count)
-      return unless release
+      return if !release || server.up_to_date?
 
       Shell.step('server: orchestrator put in place by its own agent run') { server.apply_own_catalog }
     end

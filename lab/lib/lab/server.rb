@@ -174,6 +174,11 @@ module Lab
       machine.run('rm', '-rf', REPORTS_DIR)
     end
 
+    # Whether its own agent run would have nothing to do
+    def up_to_date?
+      applied?(what_is_declared) && machine.try('systemctl', 'is-active', '--quiet', ORCHESTRATOR_UNIT).ok?
+    end
+
     def what_is_declared
       "#{environment.digest} #{installed_release}"
     end
