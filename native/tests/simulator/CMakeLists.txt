@@ -9,6 +9,7 @@ if(PLAN_TESTS AND PLAN_SANITIZE)
     add_test(NAME simulator.${name} COMMAND plan-simulator --seeds 3 ${ARGN} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
     set_tests_properties(simulator.${name} PROPERTIES LABELS simulator)
   endfunction()
+  set_tests_properties(simulator.1 PROPERTIES COST 100)   # the longest starts first
   simulator_sample(outages --outages 2 --again 3)
   simulator_sample(set_back --set-back --again 3)
   simulator_sample(ways_out --ways-out)
