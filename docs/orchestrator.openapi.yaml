@@ -663,6 +663,7 @@ components:
                 nullable: true
                 description: 'writer, leaving, candidate or ineligible; null until a load balancer checks /writer'
               restart_order: {type: integer, nullable: true, description: how many members come before it in a rolling restart}
+              milestones: {type: object, nullable: true, additionalProperties: true, description: 'sentences for the timeline, by topic'}
               rebuild: {type: string, nullable: true, description: 'its last rebuild: pending, blocked or done'}
               planned:
                 type: string

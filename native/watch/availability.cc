@@ -54,12 +54,15 @@ Availability availability(const std::vector<std::optional<Seen>>& seen, const Av
 
 Fitness writer_fitness(Seen seen, AvailabilityRules rules, bool sends_clients_away) {
   const bool full = std::exchange(seen.answer.connections_full, false);
-  rules = {.when_donor = rules.when_donor || is_brief_donor(seen), .when_read_only = false};
+  const bool donor = seen.answer.local_state == "Donor/Desynced";
   // The watcher cannot log in to a full server, so only the election's own connection knows more.
-  const bool serves = (full && seen.answer.sql != Sql::ok) || judge(seen, rules).available;
-  if (!serves || seen.answer.settings["wsrep_on"] == "OFF") return Fitness::unfit;
+  const bool serves = (full && seen.answer.sql != Sql::ok) || judge(seen, {.when_donor = true, .when_read_only = false}).available;
+  // The writer receives no write sets, so it shows no lag when it is stuck.
+  const bool stuck = seen.writes_stalled && (donor || seen.full_disk);
+  if (!serves || stuck || seen.answer.settings["wsrep_on"] == "OFF") return Fitness::unfit;
   if (sends_clients_away) return Fitness::leaving;
-  return full || seen.full_disk || seen.answer.local_state != "Synced" ? Fitness::busy : Fitness::fit;
+  if (donor && !rules.when_donor && !is_brief_donor(seen)) return Fitness::reserve;
+  return full || seen.full_disk || donor ? Fitness::busy : Fitness::fit;
 }
 
 }  // namespace plan::watch

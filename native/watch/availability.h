@@ -32,7 +32,8 @@ struct Availability {
 enum class Fitness : std::uint8_t {
   unfit,
   leaving,   // it works, but is drained or disabled
-  busy,      // it is a donor, or short of connections or disk space, but serves the clients that it has
+  reserve,   // it is a donor or desynced, and better than no writer
+  busy,      // that is brief or allowed, or it is short of connections or disk space: it keeps the clients that it has
   fit,
 };
 

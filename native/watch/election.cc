@@ -11,7 +11,7 @@ WriterRow with_challenge(WriterRow row, bool challenged) {
   return row;
 }
 
-bool takes_clients(Fitness fitness) { return fitness == Fitness::fit || fitness == Fitness::busy; }
+bool takes_clients(Fitness fitness) { return fitness != Fitness::unfit && fitness != Fitness::leaving; }
 
 }  // namespace
 
@@ -20,38 +20,58 @@ Election::Election(std::chrono::seconds handover_timeout, Probes probes)
 
 std::optional<WriterRow> Election::step(const Input& input, Time now) {
   const WriterRow& row = input.row;
+  first_step_ = std::min(first_step_, now);
   if (row != row_) {
     // A challenge and its answer may both fall between two steps, and show only in the version.
     if (!row_ || row.writer != row_->writer) {
       challenges_ = 0;
-    } else if (!row.challenged && row.successor == row_->successor) {
+    } else if (!row.challenged && row.successor == row_->successor && row.offered == row_->offered) {
       ++challenges_;
     }
     row_ = row;
     row_since_ = now;
   }
-  if (input.fitness == Fitness::unfit) {
-    step_without_row(input.fitness);
-    return std::nullopt;
-  }
-  if (row.writer.node == input.self.node) return hold(input, now);
-  if (role_ != Role::former || now >= role_since_ + kGrace) role_ = Role::other;
-  return follow(input, now);
+  auto wanted = decide(input, now);
+  proposed_version_ = wanted ? row.version + 1 : 0;
+  return wanted;
 }
 
 void Election::step_without_row(Fitness fitness) {
   if (role_ != Role::writer || !takes_clients(fitness)) role_ = Role::other;
   row_.reset();
+  proposed_version_ = 0;
 }
 
-std::optional<WriterRow> Election::hold(const Input& input, Time now) {
+std::optional<WriterRow> Election::decide(const Input& input, Time now) {
   const WriterRow& row = input.row;
-  challenges_ = 0;
-  if (takes_clients(input.fitness) && (row.successor.empty() || row.successor == input.self.member)) {
-    role_ = Role::writer;
-    const WriterRow settled{row.version, input.self};
-    return row == settled ? std::nullopt : std::optional(settled);
+  if (input.fitness == Fitness::unfit) {
+    step_without_row(input.fitness);
+    return std::nullopt;
   }
+  if (row.writer.node == input.self.node) {
+    challenges_ = 0;
+    const bool stays = row.successor.empty() || row.successor == input.self.member;
+    return stays && takes_clients(input.fitness) ? serve(input, now) : leave(row, now);
+  }
+  if (role_ == Role::writer || role_ == Role::leaving) {
+    role_ = Role::former;
+    role_since_ = now;
+  }
+  if (now >= role_since_ + kGrace) role_ = Role::other;
+  return follow(input, now);
+}
+
+std::optional<WriterRow> Election::serve(const Input& input, Time now) {
+  // A desynced server may have an old row. It knows that the row is current when it has written it.
+  if (input.fitness == Fitness::fit || input.row.version == proposed_version_) role_ = Role::writer;
+  // After a restart of the watcher, the first check may be seconds away.
+  const bool unchecked = input.checked < Checked::lately && now >= first_step_ + kUntilFirstCheck;
+  const WriterRow settled{
+      .version = input.row.version, .writer = input.self, .offered = unchecked || input.fitness == Fitness::reserve};
+  return role_ == Role::writer && input.row == settled ? std::nullopt : std::optional(settled);
+}
+
+std::optional<WriterRow> Election::leave(const WriterRow& row, Time now) {
   if (role_ == Role::writer || role_ == Role::other) {
     role_ = Role::leaving;
     role_since_ = last_write_ = now;
@@ -68,16 +88,25 @@ std::optional<WriterRow> Election::hold(const Input& input, Time now) {
 }
 
 std::optional<WriterRow> Election::follow(const Input& input, Time now) {
-  if (!input.checked || !takes_clients(input.fitness)) return std::nullopt;
-  const WriterRow& row = input.row;
+  if (input.checked == Checked::never || !takes_clients(input.fitness)) return std::nullopt;
+  WriterRow row = input.row;
   const WriterRow claim{row.version, input.self};
-  const bool preferred = row.successor.empty() ? input.fitness == Fitness::fit : row.successor == input.self.member;
+  const bool ideal = input.fitness == Fitness::fit && input.checked == Checked::steadily;
   if (row.writer.node.empty() || input.writer_has_left) {
+    const bool preferred = row.successor.empty() ? ideal || row.version == 0 : row.successor == input.self.member;
     // A server that leaves does not change the row, but its health port stops confirming it.
     const bool due = preferred || now >= std::max(row_since_, last_confirmed_) + kHeadStart;
     return due ? std::optional(claim) : std::nullopt;
   }
-  if (row.challenged) return now >= row_since_ + kAnswerTime ? std::optional(claim) : std::nullopt;
+  if (row.challenged) {
+    if (now < row_since_ + kAnswerTime) return std::nullopt;
+    // A lock may have kept the writer from answering.
+    return probes_.confirms_writer(row.writer.url) ? with_challenge(row, false) : claim;
+  }
+  if (row.offered && row.successor.empty() && ideal) {
+    row.successor = input.self.member;
+    return row;
+  }
   return should_challenge(row, now) ? std::optional(with_challenge(row, true)) : std::nullopt;
 }
 

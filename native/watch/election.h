@@ -4,6 +4,8 @@
 // writer does, so an idle cluster stays idle. A writer loses its place in three ways:
 //
 //   it hands over     It sends new clients away, waits until the others have stopped writing, and vacates the row.
+//                     One that is a donor, or that load balancers no longer check, first only offers the row, and
+//                     hands over when a better member names itself as the successor.
 //   it has left       Galera's Primary component no longer has its server.
 //   it is challenged  Another member finds that its health port does not confirm it, and marks the row. A working
 //                     writer removes the mark in time, so a firewall between members does not move it.
@@ -18,6 +20,7 @@
 #include <string>
 
 #include "watch/availability.h"
+#include "watch/check_pace.h"
 
 namespace plan::watch {
 
@@ -34,6 +37,7 @@ struct WriterRow {
   WriterIdentity writer = {};
   std::string successor = {};  // the member that a switchover has named
   bool challenged = false;
+  bool offered = false;
 
   bool operator==(const WriterRow&) const = default;
 };
@@ -53,16 +57,17 @@ class Election {
   static constexpr std::chrono::seconds kUntilChallenge{1};
   static constexpr std::chrono::seconds kAnswerTime{2};
   static constexpr std::chrono::seconds kUntilNextChallenge{30};  // after one that the writer has answered
-  static constexpr std::chrono::seconds kHeadStart{2};            // of a named successor, and of a fit member
+  static constexpr std::chrono::seconds kHeadStart{2};            // of a named successor, or else of an ideal member
   static constexpr std::chrono::milliseconds kQuiet{750};         // more than the time between two health checks
   static constexpr std::chrono::seconds kGrace{60};               // for the clients of a former writer
+  static constexpr std::chrono::seconds kUntilFirstCheck{12};
 
   struct Input {
     WriterRow row;
     bool writer_has_left = false;
     WriterIdentity self;
     Fitness fitness = Fitness::unfit;
-    bool checked = false;  // a load balancer knows this member
+    Checked checked = Checked::never;
   };
 
   // These take time, so they are called only when their answer matters.
@@ -83,15 +88,19 @@ class Election {
   [[nodiscard]] bool writer_is_unreachable() const { return challenges_ > 1; }
 
  private:
-  std::optional<WriterRow> hold(const Input& input, Time now);
+  std::optional<WriterRow> decide(const Input& input, Time now);
   std::optional<WriterRow> follow(const Input& input, Time now);
+  std::optional<WriterRow> serve(const Input& input, Time now);
+  std::optional<WriterRow> leave(const WriterRow& row, Time now);
   bool should_challenge(const WriterRow& row, Time now);
 
   std::chrono::seconds handover_timeout_;
   Probes probes_;
   Role role_ = Role::other;
+  Time first_step_ = Time::max();
   Time role_since_{}, last_write_{};
   std::optional<WriterRow> row_;
+  std::int64_t proposed_version_ = 0;  // that the last step's write gives the row
   Time row_since_{}, last_confirmed_{};
   int challenges_ = 0;  // answered ones of any member, since the health port last confirmed this writer
 };

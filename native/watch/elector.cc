@@ -9,7 +9,6 @@ namespace {
 
 constexpr std::chrono::milliseconds kPeriod{250};
 constexpr std::chrono::milliseconds kMemberTimeout{500};
-constexpr std::chrono::minutes kCheckAge{5};
 constexpr std::chrono::seconds kUntilFailure{10};  // writes wait for seconds whenever a member fails
 constexpr int kMaxWrites = 3;                      // in one step; the first creates the table and then claims the row
 
@@ -48,11 +47,9 @@ void Elector::activate() {
   if (!std::exchange(active_, true)) wakeup_.notify_one();
 }
 
-bool Elector::is_checked() const { return checked_at_ && Clock::now() < *checked_at_ + kCheckAge; }
-
 Availability Elector::answer_load_balancer(Fitness fitness, const Availability& general) {
   const std::lock_guard lock(mutex_);
-  checked_at_ = Clock::now();
+  pace_.record(Clock::now());
   activate();
   const Role role = current(role_, fitness);
   if (role == Role::writer) return {true, "Galera cluster node is the writer."};
@@ -73,9 +70,10 @@ WriterReport Elector::report(Fitness fitness) const {
   const std::lock_guard lock(mutex_);
   if (!role_) return {};
   const Role role = current(role_, fitness);
-  const char* other = fitness == Fitness::fit && is_checked() ? "candidate" : "ineligible";
+  const bool checked = pace_.at(Clock::now()) != Checked::never;
+  const char* other = fitness == Fitness::fit && checked && error_.empty() ? "candidate" : "ineligible";
   const char* holder = role == Role::writer ? "writer" : "leaving";
-  return {role == Role::writer || role == Role::leaving ? holder : other, is_checked(), writer_is_unreachable_, error_};
+  return {role == Role::writer || role == Role::leaving ? holder : other, checked, writer_is_unreachable_, error_};
 }
 
 void Elector::run(const std::function<Member()>& member) {
@@ -83,7 +81,7 @@ void Elector::run(const std::function<Member()>& member) {
   wakeup_.wait(lock, [this] { return active_ || stopping_; });
   while (!stopping_) {
     const auto next = Clock::now() + kPeriod;
-    const bool checked = is_checked();
+    const Checked checked = pace_.at(Clock::now());
     lock.unlock();
     const Status outcome = step(member(), checked);
     lock.lock();
@@ -93,7 +91,7 @@ void Elector::run(const std::function<Member()>& member) {
 }
 
 // After a write it reads again, so that the health port shows the result at once.
-Status Elector::step(const Member& member, bool checked) {
+Status Elector::step(const Member& member, Checked checked) {
   if (!member.seen || member.fitness == Fitness::unfit) {
     election_.step_without_row(Fitness::unfit);
     return Done{};

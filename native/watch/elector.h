@@ -47,10 +47,9 @@ class Elector {
   using Clock = std::chrono::steady_clock;
 
   void run(const std::function<Member()>& member);
-  Status step(const Member& member, bool checked);
+  Status step(const Member& member, Checked checked);
   void publish(const Status& outcome);
   void activate();
-  [[nodiscard]] bool is_checked() const;
 
   // The thread's
   WriterTable table_;
@@ -61,7 +60,7 @@ class Elector {
   mutable std::mutex mutex_;  // guards all below
   std::condition_variable wakeup_;
   bool active_ = false, stopping_ = false;
-  std::optional<Clock::time_point> checked_at_;
+  CheckPace pace_;
   std::optional<Role> role_;  // nothing before the first step
   bool writer_is_unreachable_ = false;
   std::string error_;

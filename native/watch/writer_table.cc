@@ -25,9 +25,10 @@ constexpr const char* kReplicate = "SET SESSION wsrep_on = ON, wsrep_OSU_method 
 constexpr const char* kCreate =
     "CREATE TABLE IF NOT EXISTS mysql.galera_writer (id TINYINT PRIMARY KEY, version BIGINT NOT NULL,"
     " node CHAR(36) NOT NULL, member VARCHAR(255) NOT NULL, url VARCHAR(300) NOT NULL,"
-    " successor VARCHAR(255) NOT NULL, challenged BOOLEAN NOT NULL) ENGINE = InnoDB CHARACTER SET utf8mb4";
+    " successor VARCHAR(255) NOT NULL, challenged BOOLEAN NOT NULL, offered BOOLEAN NOT NULL)"
+    " ENGINE = InnoDB CHARACTER SET utf8mb4";
 constexpr const char* kRead =
-    "SELECT version, node, member, url, successor, challenged FROM mysql.galera_writer WHERE id = 1";
+    "SELECT version, node, member, url, successor, challenged, offered FROM mysql.galera_writer WHERE id = 1";
 constexpr const char* kLocalWrites =
     "SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_STATUS"
     " WHERE VARIABLE_NAME IN ('wsrep_open_transactions', 'wsrep_replicated') ORDER BY VARIABLE_NAME";
@@ -47,6 +48,14 @@ std::string literal(std::string_view text) {
   return quoted + "'";
 }
 
+// Galera replicates only what passes the filters of the binary log. `status`: the row of SHOW MASTER STATUS.
+bool filters_own_schema(const std::vector<std::string>& status) {
+  const auto lists = [](const std::string& schemas) {
+    return ("," + schemas + ",").find(",mysql,") != std::string::npos;
+  };
+  return status.at(2).empty() ? lists(status.at(3)) : !lists(status.at(2));
+}
+
 std::string url_of(const std::string& node_address, std::uint16_t port) {
   const std::string host = without_port(node_address);
   return "http://" + (host.find(':') == std::string::npos ? host : "[" + host + "]") + ":" + std::to_string(port);
@@ -57,6 +66,9 @@ std::string url_of(const std::string& node_address, std::uint16_t port) {
 Result<WriterIdentity> WriterTable::open(const Seen& seen) {
   if (seen.answer.node) self_.node = *seen.answer.node;
   if (self_.node.empty()) return Error{"writer.sql", "the server does not show its wsrep_gcomm_uuid"};
+  const bool known = seen.pid == pid_;
+  const Error filter_error{"writer.sql", "binlog_do_db or binlog_ignore_db leaves out the schema mysql"};
+  if (known && filtered_) return filter_error;
   if (session_) return self_;
   // The last connection is reserved for administrators.
   if (seen.answer.connections_full) return Error{"writer.sql", "the server has no free connection"};
@@ -68,6 +80,11 @@ Result<WriterIdentity> WriterTable::open(const Seen& seen) {
   if (result.rows.empty()) return error_of(result);
   self_.member = result.rows.front().at(0);
   self_.url = url_of(result.rows.front().at(1), health_port_);
+  if (!known) {
+    pid_ = seen.pid;
+    filtered_ = std::ranges::any_of(session.run("SHOW MASTER STATUS").rows, filters_own_schema);
+  }
+  if (filtered_) return filter_error;
   session_.emplace(std::move(session));
   return self_;
 }
@@ -85,7 +102,7 @@ Result<WriterRow> WriterTable::read() {
   if (!result.ok() && result.error != kNoSuchTable) return error_of(result);
   if (result.rows.empty()) return WriterRow{};
   const auto& fields = result.rows.front();
-  WriterRow row{0, {fields.at(1), fields.at(2), fields.at(3)}, fields.at(4), fields.at(5) != "0"};
+  WriterRow row{0, {fields.at(1), fields.at(2), fields.at(3)}, fields.at(4), fields.at(5) != "0", fields.at(6) != "0"};
   std::from_chars(fields.at(0).data(), fields.at(0).data() + fields.at(0).size(), row.version);
   return row;
 }
@@ -105,7 +122,8 @@ Status WriterTable::replace(const WriterRow& row) {
   const std::string values = " mysql.galera_writer SET version = " + version +
                              " + 1, node = " + literal(row.writer.node) + ", member = " + literal(row.writer.member) +
                              ", url = " + literal(row.writer.url) + ", successor = " + literal(row.successor) +
-                             ", challenged = " + (row.challenged ? "1" : "0");
+                             ", challenged = " + (row.challenged ? "1" : "0") +
+                             ", offered = " + (row.offered ? "1" : "0");
   auto result = run(kReplicate + (row.version == 0 ? "INSERT" + values + ", id = 1"
                                                    : "UPDATE" + values + " WHERE id = 1 AND version = " + version));
   if (result.error == kNoSuchTable) result = create();

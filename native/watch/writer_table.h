@@ -40,6 +40,8 @@ class WriterTable {
   const std::uint16_t health_port_;
   std::optional<Session> session_;
   WriterIdentity self_;
+  int pid_ = 0;  // of the server whose filters were read
+  bool filtered_ = false;
   std::string replicated_;
   Clock::time_point no_create_before_{};
   std::chrono::seconds create_pause_{1};

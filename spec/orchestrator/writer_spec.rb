@@ -42,11 +42,11 @@ RSpec.describe 'The writer' do
 
   it 'is in the status, with what keeps clients from it' do
     expect(status).not_to include('writer')
-    members.elect('candidate', 'writer', 'ineligible')
+    members.elect('candidate', 'writer', 'candidate')
     expect(status).to match(/\Acluster_1: healthy(?!.*notice).*^  writer: #{db2}\z/m)
-    members.elect('ineligible', 'ineligible', 'candidate', writer_error: 'The table is full')
+    members.elect('ineligible', 'ineligible', 'ineligible', writer_error: 'The table is full')
     expect(status).to match(/degraded.*no member that reports is the writer.*The table is full/m)
-    members.elect('writer', 'writer', 'ineligible', writer_unreachable: true)
+    members.elect('writer', 'writer', 'candidate', writer_unreachable: true)
     members[db3].election = nil
     members.await { |now| now['members'].last['writer'].nil? }
     expect(status).to include("#{db1}, #{db2} cannot reach", "checks /writer on #{db3}", "#{db1}, #{db2} each report")
@@ -69,6 +69,8 @@ RSpec.describe 'The writer' do
     members.elect('writer', 'ineligible', 'candidate')
     members[db3].job_outcomes = { 'switchover' => { state: 'done', result: { writer: db3 } } }
     expect(switchover(yes: true)).to include('member' => db3, 'finished' => true, 'said' => [/from #{db1} to #{db3}/])
+    members.await { members.timeline.grep(/\A#{db3} has finished a job \(switchover/).any? }
+    expect(members.timeline.grep(/is the writer\z/)).to eq(["#{db1} is the writer"])
   end
 
   describe 'and the members in the configuration of HAProxy' do

@@ -38,6 +38,18 @@ void follow_planned_work(Timeline& timeline, const boost::json::value& member, I
   timeline.follow(subject, last.starts_with(kHas) ? "no longer " + last : last, now);
 }
 
+// Sentences of the plan, by topic. The first one on a topic may be old news, so only changes become entries.
+void follow_milestones(Timeline& timeline, const boost::json::value& member, Instant now) {
+  const auto* all = member.as_object().if_contains("milestones");
+  if (all == nullptr || !all->is_object()) return;
+  for (const auto& [topic, text] : all->get_object()) {
+    if (!text.is_string()) continue;
+    const Subject subject = member_of(member.at("member"), ("milestone " + std::string(topic)).c_str());
+    if (timeline.known().contains(subject)) timeline.follow(subject, text.get_string().c_str(), now);
+    else timeline.assume(subject, text.get_string().c_str());
+  }
+}
+
 std::string reasons(const engine::Engine& engine) {
   std::string text;
   for (const auto& one : engine.waiting()) text += (text.empty() ? "" : "; ") + one.text();
@@ -65,6 +77,7 @@ void Service::State::follow_members(Process& process, const boost::json::value& 
     if (is_new && process.followed) timeline.follow(subject, kJoined, now);
     if (is_new && !process.followed) timeline.assume(subject, kJoined);
     follow_planned_work(timeline, one, now);
+    follow_milestones(timeline, one, now);
     const auto found = conversations.find({process.declaration.resource, subject.certname, subject.resource});
     const bool heard = found != conversations.end() && (found->second.note || found->second.sighting);
     const auto problem = problems.find(subject);

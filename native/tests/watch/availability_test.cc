@@ -52,8 +52,10 @@ TEST(WriterFitness, OutlastsAShortTransferAndAFullServer) {
   seen.replication = Replication{.desynced_seconds = 14};
   EXPECT_EQ(writer_fitness(seen, {}, false), Fitness::busy);
   seen.replication = Replication{.desynced_seconds = 15};
-  EXPECT_EQ(writer_fitness(seen, {}, false), Fitness::unfit);
+  EXPECT_EQ(writer_fitness(seen, {}, false), Fitness::reserve);
   EXPECT_EQ(writer_fitness(seen, {.when_donor = true}, false), Fitness::busy);
+  seen.writes_stalled = true;
+  EXPECT_EQ(writer_fitness(seen, {.when_donor = true}, false), Fitness::unfit);
   seen.answer = {.sql = Sql::silent, .connections_full = true};
   EXPECT_EQ(writer_fitness(seen, {}, false), Fitness::busy);
 }

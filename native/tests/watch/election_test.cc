@@ -18,7 +18,8 @@ class FakeCluster {
   struct Member {
     std::optional<Election> watcher;
     Fitness fitness = Fitness::fit;
-    bool in_component = true, checked = true, port_open = true, writes = false, can_commit = true;
+    Checked checked = Checked::steadily;
+    bool in_component = true, port_open = true, writes = false, can_commit = true;
   };
 
   FakeCluster() {
@@ -146,9 +147,55 @@ TEST_F(Elections, PreferAFitMemberAndNeverChooseOneThatNoLoadBalancerChecks) {
   members[0].in_component = false;
   EXPECT_EQ(writer_after(1s), "2");
   members[0].in_component = true;
-  members[0].checked = false;
+  members[0].checked = Checked::never;
   members[2].in_component = false;
   EXPECT_EQ(writer_after(3s), "1");
+}
+
+TEST_F(Elections, LeaveAWriterThatLoadBalancersCannotReachButNotWhenTheyAreAllDown) {
+  for (auto& member : members) member.checked = Checked::earlier;
+  members[0].port_open = false;
+  EXPECT_EQ(writer_after(1min), "0");
+  members[2].checked = Checked::steadily;
+  EXPECT_EQ(writer_after(3s), "2");
+}
+
+TEST_F(Elections, KeepADonorUntilThereIsABetterMember) {
+  for (auto& member : members) member.fitness = Fitness::reserve;
+  EXPECT_EQ(writer_after(10min), "0");
+  EXPECT_EQ(row.version, 2);
+  members[1].fitness = Fitness::fit;
+  EXPECT_EQ(writer_after(3s), "1");
+  EXPECT_EQ(with(Role::former), "0");
+}
+
+TEST_F(Elections, KeepAWriterThatConfirmsAgainButCannotAnswerAChallenge) {
+  members[0].can_commit = members[0].port_open = false;
+  run(2s);
+  ASSERT_TRUE(row.challenged);
+  members[0].port_open = true;
+  EXPECT_EQ(writer_after(10s), "0");
+}
+
+TEST_F(Elections, DoNotTrustTheRowOfADesyncedServerThatCannotWriteIt) {
+  members[0] = {.watcher = {}, .fitness = Fitness::busy, .can_commit = false};
+  start(members[0]);
+  EXPECT_EQ(writer_after(500ms), "");
+  members[0].can_commit = true;
+  EXPECT_EQ(writer_after(500ms), "0");
+}
+
+TEST(CheckPace, DistinguishesALoadBalancerFromASingleRequest) {
+  CheckPace pace;
+  const CheckPace::Time begin{};
+  EXPECT_EQ(pace.at(begin), Checked::never);
+  pace.record(begin);
+  EXPECT_EQ(pace.at(begin + 30s), Checked::lately);
+  pace.record(begin + 5s);
+  pace.record(begin + 10s);
+  EXPECT_EQ(pace.at(begin + 15s), Checked::steadily);
+  EXPECT_EQ(pace.at(begin + 23s), Checked::earlier);
+  EXPECT_EQ(pace.at(begin + 6min), Checked::never);
 }
 
 TEST_F(Elections, KeepAServingWriterThatCannotReadTheRow) {
@@ -164,7 +211,13 @@ TEST_F(Elections, AlwaysEndWithOneWriterThatStays) {
   for (int round = 0; round < 200; ++round) {
     for (int change = 0; change < 8; ++change) {
       Member& member = members.at(random() % 3);
-      member = {member.watcher, static_cast<Fitness>(random() % 4), mostly(), mostly(), mostly(), mostly(), mostly()};
+      member = {member.watcher,
+                static_cast<Fitness>(random() % 5),
+                static_cast<Checked>(random() % 4),
+                mostly(),
+                mostly(),
+                mostly(),
+                mostly()};
       if (!mostly()) member.watcher.reset();
       if (!mostly()) start(member);
       if (!mostly()) switch_to(std::to_string(random() % 4));
@@ -173,7 +226,7 @@ TEST_F(Elections, AlwaysEndWithOneWriterThatStays) {
     Member& healthy = members.at(random() % 3);
     healthy = {.watcher = healthy.watcher};
     if (!healthy.watcher) start(healthy);
-    const std::string writer = writer_after(40s);
+    const std::string writer = writer_after(60s);
     ASSERT_EQ(writer.size(), 1U) << round;
     ASSERT_EQ(writer_after(40s), writer) << round;
   }

@@ -114,7 +114,10 @@ Lab::Scenario.define 'writer', 'two proxies agree on the writer, also without an
     expect_proxy_to_keep_its_members
     expect_writer_to_move('systemctl stop galera-watch', 'systemctl start galera-watch')
     expect_writer_to_move('touch /var/tmp/clustercheck.disabled', 'rm /var/tmp/clustercheck.disabled')
-    expect_writer_to_move(*%w[ON OFF].map { |value| "mariadb -e 'SET GLOBAL read_only = #{value}'" })
+    %w[read_only wsrep_desync].each do |name|
+      expect_writer_to_move(*%w[ON OFF].map { |value| "mariadb -e 'SET GLOBAL #{name} = #{value}'" })
+    end
+    expect_writer_to_move(*%w[add del].map { |verb| "ip route #{verb} blackhole 10.99.0.4/30" }) # to the proxies
     expect_writer_to_move('pkill -KILL -x mariadbd', 'systemctl start mariadb')
     server.start_orchestrator
     expect_readers_and_removal
