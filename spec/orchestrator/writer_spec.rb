@@ -57,6 +57,7 @@ RSpec.describe 'The writer' do
     progress = StringIO.new
     result = galera::PlannedWork.new(api, 'cluster_1', apply: true, patience: 60, out: progress).restart('restart', nil)
     expect([result['finished'], members.work.map(&:first)]).to eq([true, [db2, db3, db1]])
+    expect(result['said'].last).to match(/\A#{db1} is the writer.*deadlock errors/)
     expect(progress.string).not_to include("restart of #{db1}, then")
   end
 

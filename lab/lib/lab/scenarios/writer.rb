@@ -30,17 +30,18 @@ module Lab
       expect runs.none? { |run| run.output.include?('Warning') }, 'the run on a proxy warns'
     end
 
+    # nil if the connection fails
     def member_behind(proxy, *options)
-      Shell.run(*BalancedClient.new(proxy).command, '--connect-timeout=45', *options,
-                '--execute=SELECT @@wsrep_node_name').strip
+      Shell.try(*BalancedClient.new(proxy).command, '--connect-timeout=45', *options,
+                '--execute=SELECT @@wsrep_node_name').out[/\S+/]
     end
 
-    # Returns the member on which both proxies agree. No connection may fail until then.
+    # Returns the member on which both proxies agree. A connection that is on its way to a failed one is closed.
     def await_writer(other_than: nil)
       names = nil
       Shell.wait_until('both proxies to agree on a writer', seconds: REPAIR_SECONDS, every: 0.5) do
         names = proxies.map { |proxy| member_behind(proxy) }.uniq
-        names.one? && names != [other_than&.certname]
+        names.size == 1 && ![nil, other_than&.certname].include?(names.first)
       end
       cluster.member(names.first).tap { |machine| note "the writer is #{machine.name}" }
     end
@@ -99,7 +100,7 @@ module Lab
       codes = Array.new(2) { run_on(proxies.map(&:machine)).map(&:code) }
       expect codes == [[2, 2], [0, 0]], "the runs on the proxies ended with #{codes}"
       readers = Array.new(9) { member_behind(proxies.first, '--port=3307') }.uniq
-      expect readers.size == size, "readers reach only #{readers}"
+      expect readers.all? && readers.size == size, "readers reach only #{readers}"
       expect !proxies.last.machine.try('systemctl', 'is-active', ProxyHost::UNIT).ok?, 'the removed proxy runs'
     end
   end
