@@ -96,21 +96,29 @@ module Lab
     end
 
     # The orchestrator there is active, and all watchers report to it.
-    def wait_for_watchers_at(machine, seconds: REPAIR_SECONDS)
+    def wait_for_watchers_at(machine, seconds: REPAIR_SECONDS, old_watchers: false)
       Shell.step("#{name}: all watchers report a healthy cluster to #{machine.name}") do
         Shell.wait_until("all watchers to report to #{machine.name}", seconds: seconds, every: 0.25) do
           overview = health_at(machine)
-          overview && overview['health'] == 'healthy' && overview['members'].all? { |one| one['watched'] }
+          next unless overview && overview['members'].all? { |one| one['watched'] }
+
+          overview['health'] == 'healthy' || (old_watchers && lacks_only_probes?(overview))
         end
       end
     end
 
+    # Watchers before 0.4.0 have no client probe, so the health is unknown until agent runs upgrade them.
+    def lacks_only_probes?(overview)
+      overview['health'] == 'unknown' && overview['members'].all? { |one| one['health'] == 'healthy' } &&
+        overview['problems'].all? { |one| one['text'].include?('its watcher is of an earlier release') }
+    end
+
     # The block moves the store on the Puppet Server's host.
-    def expect_store_moved(&move)
+    def expect_store_moved(old_watchers: false, &move)
       before = cluster_variables
       expect before.key?('nodes'), "the orchestrator shows no state: #{before}"
       expect_databases_untouched(&move)
-      wait_for_watchers_at(server.machine)
+      wait_for_watchers_at(server.machine, old_watchers: old_watchers)
       after = cluster_variables
       changed = (before.keys | after.keys).reject { |key| before[key] == after[key] }
       expect changed.empty?, "the move changed #{changed.join(', ')} of the cluster's plan"
@@ -191,9 +199,11 @@ module Lab
       PostgresqlPackages.offer(server.machine)
     end
 
-    def follow_standby_guide
+    def follow_standby_guide(old_watchers: false)
       keep_ledger do |ledger|
-        expect_store_moved { follow standby_guide, 'Move the store to PostgreSQL', 2 => -> { expect_nobody_served } }
+        expect_store_moved(old_watchers: old_watchers) do
+          follow standby_guide, 'Move the store to PostgreSQL', 2 => -> { expect_nobody_served }
+        end
         expect_databases_untouched { follow standby_guide, 'Add a standby' }
         wait_for_watchers_at(server.machine)
         expect_both_orchestrators_use_tls
@@ -222,7 +232,7 @@ Lab::Scenario.define 'standby-from-0.2.0', 'the same with a cluster and a store 
     form_cluster_beside_postgresql
     server.install_module(Lab::Release.find)
     expect_ok orchestrator_run # this release migrates the state of the plan, which the move must then keep
-    follow_standby_guide
+    follow_standby_guide(old_watchers: true)
   end
 end
 
