@@ -7,6 +7,8 @@ module Lab
   class Scenario
     MODULE_PARTS = %w[lib manifests types plans data files templates hiera.yaml metadata.json README.md LICENSE
                       CHANGELOG.md].freeze
+    # Where plans refer to actions
+    NAME_LISTS = /^ *(?:action \w+ unless|shares|offers) ((?:.*,\n)*.*)/.freeze
 
     # Puts a release of this version, with other plan texts, on the server.
     def roll_out(version)
@@ -20,17 +22,19 @@ module Lab
       FileUtils.cp_r(parts.select { |part| File.exist?(part) }, dir)
       plans = Dir.glob(File.join(dir, 'plans', '**', '*.plan'))
       expect !plans.empty?, 'the module has no plans to change'
-      referenced = plans.flat_map { |plan| File.read(plan).scan(/^ *action \w+ unless (.*)/) }.join(' ').scan(/\w+/)
+      referenced = plans.flat_map { |plan| File.read(plan).scan(NAME_LISTS) }.join(' ').scan(/\w+/)
       plans.each { |plan| File.write(plan, other_plan(File.read(plan), version, referenced)) }
       built = Shell.run(File.join(Settings.project_dir, 'tools/build-release'),
                         '--module', dir, '--version', version, '--output', log_dir)
       Release.new(built.lines.last.chomp)
     end
 
-    # Actions that others refer to keep their names.
+    # Actions that others refer to keep their names. A plan cannot redeclare its parent's variable or queue.
     def other_plan(text, version, referenced)
       suffix = version.tr('.', '_')
-      additions = "\n  Integer $#{added_variable(version)} = 1\n  queue Integer also_added_in_#{suffix}\n"
+      heir = text[/^plan ([\w:]+)[^{]* inherits galera::/, 1]
+      added = [added_variable(version), *heir&.split('::')].join('_')
+      additions = "\n  Integer $#{added} = 1\n  queue Integer also_#{added}\n"
       text.sub(/^plan [^{]*\{/) { |opening| opening + additions }
           .sub(/^ *action \K\w+/) { |name| referenced.include?(name) ? name : "#{name}_of_#{suffix}" }
     end
