@@ -30,7 +30,7 @@ module Lab
     end
 
     def await_end_of_work
-      await_status(/\A\S+ healthy/, /\A(?!.*a rolling)/m)
+      await_status(/\A\S+ healthy/, /\A(?!.*a rolling \w+ by )/m)
     end
 
     def boot_ids(machines = cluster.members)
