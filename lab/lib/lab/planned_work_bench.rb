@@ -36,8 +36,10 @@ module Lab
 
     private
 
+    # Not a saved cluster: its servers start as after a crash, with Galera's slow timers.
     def measure
-      with_proxies(values) do
+      fresh_cluster(values)
+      with_proxies do
         start_proxies
         offer_newer_package if @work.include?('upgrade')
         expect Status.query(member(1), PooledClients::SCHEMA), 'the tables could not be created'

@@ -12,9 +12,7 @@ module Lab
 
     attr_reader :proxies
 
-    def with_proxies(values = {})
-      formed_cluster
-      change(ProxyHost::VALUES.merge(values))
+    def with_proxies
       expect_ok run_together
       ProxyHost.provide(cluster) do |hosts|
         @proxies = hosts
@@ -107,6 +105,8 @@ module Lab
 end
 
 Lab::Scenario.define 'writer', 'two proxies agree on the writer, also without an orchestrator' do
+  formed_cluster
+  change(Lab::ProxyHost::VALUES)
   with_proxies do
     expect_proxy_to_need_access
     start_proxies
