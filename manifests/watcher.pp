@@ -12,7 +12,7 @@
 # for which the release has no program, nothing is installed. `tools/build-release --arm64` adds the one for arm64.
 #
 # @param ensure
-#   `absent` removes the service.
+#   `absent` removes the service, and with it the health port.
 # @param agent_runs
 #   Whether the service starts agent runs. With `false` it only informs the orchestrator, and members that need a run wait
 #   for their regular one.
@@ -58,6 +58,16 @@ class galera::watcher (
   $checksum = $source.then |$path| { find_file("${path}.sha256") }
 
   if $ensure == 'absent' {
+    if $health_port {
+      exec { "the watcher is removed: load balancers that check port ${health_port} no longer send clients here":
+        command  => 'true', # lint:ignore:quoted_booleans
+        onlyif   => 'systemctl is-active --quiet galera-watch',
+        path     => ['/usr/bin', '/bin'],
+        loglevel => warning,
+        before   => Service['galera-watch'],
+      }
+    }
+
     service { 'galera-watch':
       ensure => stopped,
       enable => false,

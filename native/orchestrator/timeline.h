@@ -24,7 +24,7 @@ class Timeline {
  public:
   static constexpr std::size_t kKept = 1000;
   static constexpr std::size_t kTextBytes = 500;
-  static constexpr int kAtOnce = 20;                               // of each member, and of the cluster itself
+  static constexpr int kAtOnce = 150;                              // of each member, and of the cluster itself; a restart takes ten
   static constexpr std::chrono::milliseconds kPause = std::chrono::minutes(5);
 
   struct Subject {

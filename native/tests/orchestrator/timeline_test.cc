@@ -58,18 +58,18 @@ TEST(Timeline, IsNotFilledByAMemberThatChangesToAndFro) {
   Timeline timeline;
   timeline.follow({"db2", "m", "member"}, "is well", at(0));
   for (int i = 0; i < 864'000; ++i) timeline.follow(kDb1, i % 2 == 0 ? "is ill" : "is well", at(i / 10));
-  EXPECT_THAT(timeline.describe(), SizeIs(::testing::Le(1 + 20 + 288)));
+  EXPECT_THAT(timeline.describe(), SizeIs(::testing::Le(1 + 150 + 288)));
   EXPECT_EQ(timeline.describe().back().at("member"), "db2");
   EXPECT_THAT(std::string(timeline.describe().front().at("text").as_string()), HasSubstr("(3000 changes since the previous entry)"));
 }
 
 TEST(Timeline, TellsWhatWasLeftOutOnceItMay) {
   Timeline timeline;
-  for (int i = 0; i < 23; ++i) timeline.follow(kDb1, i % 2 == 0 ? "is ill" : "is well", at(0));
-  EXPECT_THAT(timeline.describe(), SizeIs(20));
+  for (int i = 0; i < 153; ++i) timeline.follow(kDb1, i % 2 == 0 ? "is ill" : "is well", at(0));
+  EXPECT_THAT(timeline.describe(), SizeIs(150));
   EXPECT_TRUE(timeline.behind());
   timeline.follow(kDb1, "is ill", at(299));
-  EXPECT_THAT(timeline.describe(), SizeIs(20));
+  EXPECT_THAT(timeline.describe(), SizeIs(150));
   timeline.follow(kDb1, "is ill", at(300));
   EXPECT_FALSE(timeline.behind());
   EXPECT_EQ(timeline.describe().front().at("text"), "is ill (3 changes since the previous entry)");

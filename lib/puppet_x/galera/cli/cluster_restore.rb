@@ -75,7 +75,9 @@ module PuppetX
         "LOST: all writes after that until the members stop; the cluster is at position #{now} now"
       end
 
+      # The result repeats these lines, but only after the work, when it is too late to cancel.
       def follow(restore, said)
+        said.each { |line| @out.puts(Plan::Table.printable(line)) }
         kept = restore.follow(@patience) { |statuses| finished(restore, statuses) }
         status = ClusterStatus.of_overviews([restore.overview]) unless kept
         { 'said' => said + kept.to_a, 'waits_for' => [], 'finished' => !kept.nil?, 'status' => status }

@@ -65,7 +65,8 @@ module PuppetX
             entry('backup', "no backup '#{name}' is known yet", "run 'puppet galera backup #{@overview['cluster']}'")
           elsif rehearsal && !rehearsal['passed']
             entry('backup', "no rehearsed restore of '#{name}' has passed",
-                  "when there are two backups, run 'puppet galera backups #{name} --rehearse' on a member")
+                  "run 'puppet galera backups #{name} --rehearse' on a member, when there are two backups with no " \
+                  'restore between them')
           elsif !rehearsal && !backup['verified']
             entry('backup', "no backup '#{name}' is verified",
                   "run 'puppet galera backups #{name} --verify newest' on a member")

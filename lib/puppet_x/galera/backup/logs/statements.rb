@@ -16,6 +16,7 @@ module PuppetX
         class Statements
           DEFAULT_LIMIT = 50
           DEFAULT_WINDOW = 300
+          NOTHING = 'Nothing found. The last half minute may not be archived yet.'
           OWN_TABLES = /\bmysql\.galera_(archive|backup_\w+|start|writer|comparison\w*)\b/.freeze
           SEGMENTS_AT_ONCE = 16
           BYTES_AT_ONCE = 64 << 20
@@ -29,7 +30,7 @@ module PuppetX
 
           def self.text(result)
             rows = result['statements'].map { |one| one.values_at(*%w[time stop_before skip schema statement]) }
-            table = rows.empty? ? ['Nothing found.'] : Plan::Table.lines([HEADING, *rows])
+            table = rows.empty? ? [NOTHING] : Plan::Table.lines([HEADING, *rows])
             (table + result['notes']).join("\n")
           end
 

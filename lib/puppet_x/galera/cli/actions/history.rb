@@ -10,7 +10,7 @@ Puppet::Face.define(:galera, '0.1.0') do
       Lists the commands that the cluster has accepted, and the changes of its health and of its members, oldest first.
       BY is the certname that sent a command. Its entry says what was ordered; later ones show how a job has ended.
       Commands that run on a member without the orchestrator, such as `restore_table`, are not listed. The orchestrator
-      keeps the last 1,000 entries.
+      keeps the last 1,000 entries. A member that keeps changing gets 150 of them, and then one every five minutes.
 
       Exit codes: 0 on success, 1 otherwise.
     TEXT
