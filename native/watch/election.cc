@@ -64,6 +64,7 @@ std::optional<WriterRow> Election::decide(const Input& input, Time now) {
 std::optional<WriterRow> Election::serve(const Input& input, Time now) {
   // A desynced server may have an old row. It knows that the row is current when it has written it.
   if (input.fitness == Fitness::fit || input.row.version == proposed_version_) role_ = Role::writer;
+  if (role_ == Role::leaving) role_ = Role::former;
   // After a restart of the watcher, the first check may be seconds away.
   const bool unchecked = input.checked < Checked::lately && now >= first_step_ + kUntilFirstCheck;
   const WriterRow settled{

@@ -185,6 +185,14 @@ TEST_F(Elections, DoNotTrustTheRowOfADesyncedServerThatCannotWriteIt) {
   EXPECT_EQ(writer_after(500ms), "0");
 }
 
+TEST_F(Elections, ReplaceAWriterThatCanNeitherFinishItsHandoverNorReturn) {
+  members[0].fitness = Fitness::leaving;
+  run(kStep);
+  members[0].fitness = Fitness::busy;
+  members[0].can_commit = false;
+  EXPECT_EQ(writer_after(5s), "1");
+}
+
 TEST(CheckPace, DistinguishesALoadBalancerFromASingleRequest) {
   CheckPace pace;
   const CheckPace::Time begin{};

@@ -56,10 +56,22 @@ module Lab
       old.run('sh', '-c', fault)
       new = await_writer(other_than: old)
       old.run('sh', '-c', repair)
-      Shell.wait_until("#{old.name} to be a candidate", seconds: REPAIR_SECONDS, every: 0.5) do
-        old.run('sh', '-c', 'cat /run/galera-watch/*.status').include?('"writer":"candidate"')
-      end
+      await_report_of_watcher(old, '"writer":"candidate"')
       expect_writer new
+    end
+
+    def await_report_of_watcher(machine, text)
+      Shell.wait_until("the watcher of #{machine.name} to report #{text}", seconds: REPAIR_SECONDS, every: 0.5) do
+        machine.run('sh', '-c', 'cat /run/galera-watch/*.status').include?(text)
+      end
+    end
+
+    def expect_filtered_member_to_stay_out
+      machine = await_writer
+      machine.write('/etc/mysql/conf.d/filter.cnf', "[mysqld]\nlog_bin\nbinlog_ignore_db = mysql\n")
+      machine.run('systemctl', 'restart', Settings::MARIADB_UNIT)
+      await_writer(other_than: machine)
+      await_report_of_watcher(machine, 'leaves out the schema mysql')
     end
 
     def expect_proxy_to_need_access
@@ -119,7 +131,10 @@ Lab::Scenario.define 'writer', 'two proxies agree on the writer, also without an
       expect_writer_to_move(*%w[ON OFF].map { |value| "mariadb -e 'SET GLOBAL #{name} = #{value}'" })
     end
     expect_writer_to_move(*%w[add del].map { |verb| "ip route #{verb} blackhole 10.99.0.4/30" }) # to the proxies
+    expect_writer_to_move("systemd-run --unit=lock mariadb -e 'FLUSH TABLES WITH READ LOCK; DO SLEEP(600)'",
+                          'systemctl stop lock')
     expect_writer_to_move('pkill -KILL -x mariadbd', 'systemctl start mariadb')
+    expect_filtered_member_to_stay_out
     server.start_orchestrator
     expect_readers_and_removal
   end
