@@ -32,14 +32,15 @@ std::optional<WriterRow> Election::step(const Input& input, Time now) {
     row_since_ = now;
   }
   auto wanted = decide(input, now);
-  proposed_version_ = wanted ? row.version + 1 : 0;
+  proposed_ = wanted;
+  if (proposed_) ++proposed_->version;
   return wanted;
 }
 
 void Election::step_without_row(Fitness fitness) {
   if (role_ != Role::writer || !takes_clients(fitness)) role_ = Role::other;
   row_.reset();
-  proposed_version_ = 0;
+  proposed_.reset();
 }
 
 std::optional<WriterRow> Election::decide(const Input& input, Time now) {
@@ -63,7 +64,7 @@ std::optional<WriterRow> Election::decide(const Input& input, Time now) {
 
 std::optional<WriterRow> Election::serve(const Input& input, Time now) {
   // A desynced server may have an old row. It knows that the row is current when it has written it.
-  if (input.fitness == Fitness::fit || input.row.version == proposed_version_) role_ = Role::writer;
+  if (input.fitness == Fitness::fit || input.row == proposed_) role_ = Role::writer;
   if (role_ == Role::leaving) role_ = Role::former;
   // After a restart of the watcher, the first check may be seconds away.
   const bool unchecked = input.checked < Checked::lately && now >= first_step_ + kUntilFirstCheck;

@@ -100,7 +100,7 @@ class Election {
   Time first_step_ = Time::max();
   Time role_since_{}, last_write_{};
   std::optional<WriterRow> row_;
-  std::int64_t proposed_version_ = 0;  // that the last step's write gives the row
+  std::optional<WriterRow> proposed_;  // the row as the last step's write would leave it
   Time row_since_{}, last_confirmed_{};
   int challenges_ = 0;  // answered ones of any member, since the health port last confirmed this writer
 };
