@@ -93,6 +93,13 @@ RSpec.describe 'The writer' do
       expect(warnings).to match([/does not answer on ::1, 127.0.0.3/])
     end
 
+    it 'have their ports checked when none is healthy' do
+      overview = members.overview.tap { |now| now['members'].each { |row| row['health'] = 'unknown' } }
+      allow(PuppetX::Plan::Operator).to receive(:at).and_return(instance_double(api.class, overviews: [overview]))
+      expect(servers_after(present)).to eq(present)
+      expect(warnings).to match([/does not answer on ::1, 127.0.0.3/])
+    end
+
     it 'stay while the orchestrator lacks a member, or the cluster' do
       members.request('exclusions', db3)
       expect(servers_after(present + former)).to eq(present + former)

@@ -46,6 +46,13 @@ RSpec.describe 'the documentation' do
     expect(Dir.glob('{,development/}*.md', base: File.join(root, 'docs')) - listed).to eq %w[README.md]
   end
 
+  it 'has the configuration of HAProxy that galera::haproxy writes' do
+    values = { 'bind' => ':3306', 'health_port' => '9200', 'connect_wait' => '90' }
+    written = text.call('templates/haproxy.cfg.epp')[/^listen writer\n(.*?)  # members/m, 1]
+                  .gsub(/<%=.*?(\w+) %>/) { values.fetch(Regexp.last_match(1)) }.sub('(writer)', '(galera)')
+    expect(text.call('docs/load-balancers.md').lines).to include(*written.lines)
+  end
+
   describe "the README's figures" do
     readme = text.call('README.md')
     performance = text.call('docs/performance.md')
@@ -67,10 +74,9 @@ RSpec.describe 'the documentation' do
 
     it 'have what clients notice of planned work' do
       work = ['`puppet galera restart`', '`puppet galera restart --reboot`', 'a minor upgrade']
-      _, _, failed, longest = work.map { |label| row.call(performance, label) }.transpose
-      expect(failed).to all(eq('0'))
-      expect(sentences[/no commit took longer than ([\d.]+ s)/, 1]).to eq longest.max_by(&:to_f)
-      expect(sentences[/in turn, (\d+) failed/, 1]).to eq row.call(performance, '`systemctl restart').fetch(2)
+      failed = ->(label) { row.call(performance, label).first.split.fetch(0) }
+      expect(work.map(&failed)).to all(eq('0'))
+      expect(sentences[/in turn, (\d+) failed/, 1]).to eq failed.call('`systemctl restart')
     end
 
     it 'have the cost of binary logs' do

@@ -30,8 +30,10 @@ module Lab
 
     # nil if the connection fails
     def member_behind(proxy, *options)
-      Shell.try(*BalancedClient.new(proxy).command, '--connect-timeout=45', *options,
-                '--execute=SELECT @@wsrep_node_name').out[/\S+/]
+      result = Shell.try(*BalancedClient.new(proxy).command, '--connect-timeout=45', *options,
+                         '--execute=SELECT @@wsrep_node_name')
+      expect !result.err.include?("system error: #{Errno::ETIMEDOUT::Errno}"), "#{proxy.machine.name} let a client hang"
+      result.out[/\S+/]
     end
 
     # Returns the member on which both proxies agree. A connection that is on its way to a failed one is closed.

@@ -40,7 +40,9 @@ module PuppetX
         rows = overview['members'].select { |row| row['address'] }
         warn_of("the orchestrator lists no address; run 'puppet agent -t' there and on the members") if rows.empty?
         listed = rows.to_h { |row| [name_of(row), address_of(row)] }.compact
-        check_ports(rows.select { |row| row['health'] == 'healthy' }.filter_map { |row| listed[name_of(row)] })
+        # A member that is down has a closed port anyway. Without watchers, none counts as healthy.
+        healthy = rows.select { |row| row['health'] == 'healthy' }
+        check_ports((healthy.empty? ? rows : healthy).filter_map { |row| listed[name_of(row)] })
         return listed if listed.any? && complete?(overview)
 
         @known.reject { |_, address| listed.value?(address) }.merge(listed)
