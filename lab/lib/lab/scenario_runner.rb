@@ -104,7 +104,8 @@ module Lab
       Scenario.spoilt = File.exist?(mark)
       FileUtils.touch(mark)
       yield
-      FileUtils.rm_f(mark) unless Scenario.spoilt || Scenario.runs_with&.any?
+      # A scenario that removes the lab removes the mark, too.
+      Scenario.spoilt || Scenario.runs_with&.any? ? FileUtils.touch(mark) : FileUtils.rm_f(mark)
     end
 
     # Returns the line that says whether it passed.

@@ -89,7 +89,7 @@ module Lab
 
     # Publishes the archive on the lab's forge, and lets r10k install it from a Puppetfile that names it.
     def install_module(release)
-      return Shell.say("server: #{release.file_name} is installed already") if installed?(release)
+      return Shell.say('server: the release is installed already') if installed?(release)
 
       machine.write("#{FORGE_DIR}/#{release.file_name}", File.binread(release.path))
       install_by_r10k("mod '#{release.author}/#{release.module_name}', '#{release.version}'", known_as: release.digest)
