@@ -87,7 +87,7 @@ function(plan_executable name)
   target_link_libraries(${name} PRIVATE ${ARG_SYSTEM})
 endfunction()
 
-# The tests that need an optimised build: ./run-tests release builds this target, and runs those with the label `optimised`.
+# The tests that need an optimised build: ./run-tests searches builds this target, and runs those with the label `optimised`.
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
   find_package(GTest QUIET)   # lab/demo builds a release without it
   if(GTest_FOUND)
