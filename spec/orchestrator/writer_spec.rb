@@ -63,6 +63,7 @@ RSpec.describe 'The writer' do
 
   it 'moves by a switchover, and only to a candidate' do
     expect { switchover(db2) }.to raise_error(/declare galera::haproxy/)
+    members.await { members.timeline.include?('The cluster is healthy') } # the history has only what changes later
     members.elect('writer', 'ineligible', 'ineligible')
     expect { switchover }.to raise_error(/no other member can be the writer/)
     expect { switchover(db2) }.to raise_error(/#{db2} cannot be the writer/)
