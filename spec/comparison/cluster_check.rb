@@ -67,14 +67,17 @@ RSpec.describe PuppetX::Galera::Comparison do
   # Repeats statements on members during the block. Returns how long each took.
   define_method(:repeating) do |statements, pause: 0.002, &block|
     done = false
+    connected = Queue.new
     threads = statements.map do |name, sql|
       Thread.new do
         session.open(cluster.server(name)) do |client|
+          connected << client.query('SELECT 1')
           [].tap { |times| times << seconds { client.query(sql) }.tap { sleep pause } until done }
         end
       end
     end
     begin
+      threads.each { connected.pop } # a fork would hold up a client that is starting
       block.call
     ensure
       done = true

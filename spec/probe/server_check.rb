@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 # Run by tools/test-probe.
+require 'puppet'
 require 'socket'
 require_relative '../../lib/puppet_x/galera/mariadb/client_probe'
 require_relative '../../lib/puppet_x/galera/mariadb/user_data'
