@@ -27,6 +27,14 @@ RSpec.describe FullTests do
     expect(tests.tap(&:forget).report).to be false
   end
 
+  it 'runs commands side by side, each in an environment of its own' do
+    File.mkfifo(pipe = "#{folder}/pipe")
+    scripts = ["echo $LAB > #{pipe}", "test $(cat #{pipe})$LAB = ab", 'echo $LAB']
+    commands.replace(scripts.map { |script| ['timeout', '60', 'sh', '-c', script] })
+    expect(tests.tap { |all| all.run([{ 'LAB' => 'a' }, { 'LAB' => 'b' }]) }.report).to be true
+    expect(File.read("#{folder}/results/timeout-60-sh-c-echo-LAB.log")).to match(/\A[ab]\n\z/)
+  end
+
   it 'has a command for every check of the project, and all scenarios' do
     listed, errors, = Open3.capture3(File.expand_path('../../run-tests', __dir__), 'full', '--list')
     expect([errors, listed.lines.last.scan(/\d+/).sum(&:to_i)]).to match(['', be > 200])

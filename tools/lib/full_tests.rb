@@ -16,13 +16,13 @@ class FullTests
     FileUtils.rm_rf(@folder)
   end
 
-  def run
+  # Runs one command at a time with each of these sets of environment variables.
+  def run(environments = [{}])
     FileUtils.mkdir_p(@folder)
-    remaining.each do |command|
-      passed = system(*command, in: File::NULL, %i[out err] => [log_of(command), 'w'])
-      File.write(record, "#{@commit} #{command.join(' ')}\n", mode: 'a') if passed
-      @out.puts "#{passed ? 'passed' : 'FAILED'}  #{command.join(' ')}"
-    end
+    unused = environments.dup
+    ended = Queue.new
+    remaining.each { |command| start(command, unused.shift || finish(*ended.pop), ended) }
+    (environments.size - unused.size).times { finish(*ended.pop) }
   end
 
   # Returns whether all have passed.
@@ -38,6 +38,19 @@ class FullTests
   end
 
   private
+
+  def start(command, environment, ended)
+    Thread.new do
+      ended << [command, environment, system(environment, *command, in: File::NULL, %i[out err] => log_of(command))]
+    end
+  end
+
+  # Returns the environment, which is free again.
+  def finish(command, environment, passed)
+    File.write(record, "#{@commit} #{command.join(' ')}\n", mode: 'a') if passed
+    @out.puts "#{passed ? 'passed' : 'FAILED'}  #{command.join(' ')}"
+    environment
+  end
 
   def record
     File.join(@folder, 'passed')

@@ -30,7 +30,7 @@ module Lab
         Shell.run(File.join(source, 'tools/build-release'), '--output', unfinished)
       end
       FileUtils.rm_rf(source)
-      File.rename(unfinished, directory)
+      File.rename(unfinished, directory) unless File.directory?(directory) # another lab may have been quicker
     ensure
       FileUtils.rm_rf(unfinished)
     end
