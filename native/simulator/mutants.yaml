@@ -160,7 +160,7 @@
 - mistake: a server that does not find the others never gives up
   world: members=2 outages=0 cuts=1 disks=1 rows=0 formed=1 runs=1 surprises=0
   file: plans/host/looks.plan
-  text: "!$data.running or $data.without_primary >= patience($data),"
+  text: "!$data.running or (!$data.busy and $data.without_primary >= patience($data)),"
   instead: "!$data.running,"
 
 - mistake: interrupted DDL is taken for an interrupted transfer

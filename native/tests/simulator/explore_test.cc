@@ -145,7 +145,7 @@ std::string text_of(const std::filesystem::path& file) {
 
 std::vector<Mutant> mutants() { return read_mutants(text_of(PLAN_MODULE_ROOT "/native/simulator/mutants.yaml")).value(); }
 
-// All of them take a minute: `plan-simulator --explore --mutants`, which CI runs. Here some that show soon.
+// All of them take minutes: `./run-tests full` runs them. Here some that show soon.
 TEST(Mutants, AreFound) {
   std::vector<Mutant> some;
   for (const Mutant& mutant : mutants()) {
