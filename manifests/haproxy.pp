@@ -68,8 +68,8 @@ define galera::haproxy (
   } else {
     galera::shared_resource('package', 'haproxy', { 'ensure' => 'installed' })
 
-    # The HAProxy of other systems may be too old to read its condition.
-    $affected = $facts['os']['name'] == 'Debian' and versioncmp($facts['os']['release']['major'], '12') >= 0
+    # The workaround has a condition, which HAProxy understands since 2.5.
+    $recent   = $facts['os']['name'] == 'Debian' and versioncmp($facts['os']['release']['major'], '12') >= 0
     $template = epp('galera/haproxy.cfg.epp', {
         'service'         => $service,
         'bind'            => $bind,
@@ -77,7 +77,7 @@ define galera::haproxy (
         'health_port'     => $health_port,
         'connect_wait'    => $connect_wait,
         'max_connections' => $max_connections,
-        'workaround'      => if $affected { file('galera/haproxy-3.0.cfg') } else { '' },
+        'workaround'      => if $recent { file('galera/haproxy-3.0.cfg') } else { '' },
     })
     $source = {
       'cluster'      => $cluster,

@@ -40,9 +40,7 @@ module PuppetX
         rows = overview['members'].select { |row| row['address'] }
         warn_of("the orchestrator lists no address; run 'puppet agent -t' there and on the members") if rows.empty?
         listed = rows.to_h { |row| [name_of(row), address_of(row)] }.compact
-        # A member that is down has a closed port anyway. Without watchers, none counts as healthy.
-        healthy = rows.select { |row| row['health'] == 'healthy' }
-        check_ports((healthy.empty? ? rows : healthy).filter_map { |row| listed[name_of(row)] })
+        check_ports(worth_checking(rows).filter_map { |row| listed[name_of(row)] })
         return listed if listed.any? && complete?(overview)
 
         @known.reject { |_, address| listed.value?(address) }.merge(listed)
@@ -74,6 +72,12 @@ module PuppetX
       rescue SocketError, ArgumentError => e
         warn_of("cannot resolve #{row['address'].inspect}, the address of #{name_of(row)}: #{e.message}")
         known
+      end
+
+      # A member that is down has a closed port anyway. Without watchers, none counts as healthy.
+      def worth_checking(rows)
+        healthy = rows.select { |row| row['health'] == 'healthy' }
+        healthy.empty? ? rows : healthy
       end
 
       def check_ports(addresses)
