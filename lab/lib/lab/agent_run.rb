@@ -80,20 +80,11 @@ module Lab
 
     # With a block: called with each line as it comes.
     def call(&on_line)
-      request_certificate
       outcome = run(&on_line)
       outcome.code == 1 && outcome.output.match?(STALE_LOCK) ? run(&on_line) : outcome
     end
 
     private
-
-    # Debian's Puppet Server leaves an agent waiting for half a minute if it fetches its certificate on the connection
-    # that requested it. If this fails, the run tries again and shows why.
-    def request_certificate
-      return if File.exist?(File.join(@machine.disk, @machine.platform.ssldir, "certs/#{@machine.certname}.pem"))
-
-      @machine.try(*@machine.puppet, 'ssl', 'bootstrap', '--http_keepalive_timeout=0', '--waitforcert=0')
-    end
 
     def run
       from = Shell.now
