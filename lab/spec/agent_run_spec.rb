@@ -12,6 +12,8 @@ RSpec.describe Lab::AgentRun do
     def puppet
       ['puppet']
     end
+
+    def request_certificate; end
   end
 
   before { allow($stdout).to receive(:puts) }

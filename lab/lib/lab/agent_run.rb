@@ -80,6 +80,7 @@ module Lab
 
     # With a block: called with each line as it comes.
     def call(&on_line)
+      @machine.request_certificate
       outcome = run(&on_line)
       outcome.code == 1 && outcome.output.match?(STALE_LOCK) ? run(&on_line) : outcome
     end

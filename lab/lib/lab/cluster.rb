@@ -6,14 +6,11 @@ require 'json'
 module Lab
   # The machines of the lab as a whole: what the commands of lab/lab do.
   class Cluster
-    # Members ask a compiler for a certificate and at once for more on the same connection; the first run then waits
-    # half a minute for nothing. Not keeping the connection avoids that.
     MEMBER_CONF = <<~CONF
       [main]
       server = #{Settings.certname(Settings::SERVER)}
       certname = %<certname>s
       keylength = 2048
-      http_keepalive_timeout = 0
     CONF
 
     # This fact costs each run 0.7 s of processor time: it reads all of Augeas' lenses to find that library's version.

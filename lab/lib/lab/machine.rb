@@ -170,6 +170,14 @@ module Lab
       ['env', "RUBYOPT=-r#{QUICK_AUTOLOAD}", platform.puppet]
     end
 
+    # Debian's Puppet Server leaves an agent waiting for half a minute if it fetches its certificate on the connection
+    # that requested it. If this fails, the agent run tries again and shows why.
+    def request_certificate
+      return if File.exist?(File.join(disk, platform.ssldir, "certs/#{certname}.pem"))
+
+      try(*puppet, 'ssl', 'bootstrap', '--http_keepalive_timeout=0', '--waitforcert=0')
+    end
+
     def try(*command, input: nil)
       Shell.try(*inside(*command), input: input)
     end
