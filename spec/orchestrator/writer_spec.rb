@@ -98,7 +98,7 @@ RSpec.describe 'The writer' do
       overview = members.overview.tap { |now| now['members'].each { |row| row['health'] = 'unknown' } }
       allow(PuppetX::Plan::Operator).to receive(:at).and_return(instance_double(api.class, overviews: [overview]))
       expect(servers_after(present)).to eq(present)
-      expect(warnings).to match([/does not answer on ::1, 127.0.0.3/])
+      expect(warnings).to match([/does not answer on ::1, 127.0.0.3.*unless those machines are down/])
     end
 
     it 'stay while the orchestrator lacks a member, or the cluster' do

@@ -85,8 +85,9 @@ module PuppetX
         closed = addresses.reject { |address| open?(address, port) }
         return if closed.empty?
 
-        warn_of("port #{port} does not answer on #{closed.join(', ')}, so no client is sent there; set " \
-                "'galera::watcher::health_port: #{port}' for the members, and open that port for this host")
+        warn_of("port #{port} does not answer on #{closed.join(', ')}, so no client is sent there; unless those " \
+                "machines are down, set 'galera::watcher::health_port: #{port}' for the members, and open that port " \
+                'for this host')
       end
 
       def open?(address, port)
