@@ -35,8 +35,25 @@ RSpec.describe FullTests do
     expect(File.read("#{folder}/results/timeout-60-sh-c-echo-LAB.log")).to match(/\A[ab]\n\z/)
   end
 
-  it 'has a command for every check of the project, and all scenarios' do
-    listed, errors, = Open3.capture3(File.expand_path('../../run-tests', __dir__), 'full', '--list')
-    expect([errors, listed.lines.last.scan(/\d+/).sum(&:to_i)]).to match(['', be > 200])
+  it 'runs a part of the commands' do
+    expect(tests.tap { |all| all.run(only: commands.drop(1)) }.remaining).to eq(commands)
+    expect(tests.tap { |all| all.run(only: commands.take(1)) }.remaining).to eq(commands.drop(1))
+  end
+
+  describe './run-tests full --list' do
+    # The number of commands, or the error
+    def listed(*texts)
+      out, errors, = Open3.capture3(File.expand_path('../../run-tests', __dir__), 'full', '--list', *texts)
+      errors.empty? ? out.lines.last.scan(/\d+/).sum(&:to_i) : errors
+    end
+
+    it 'has a command for every check of the project, and all scenarios' do
+      expect(listed).to be > 200
+    end
+
+    it 'selects commands by their text, each once, and refuses a text that none has' do
+      expect(listed('doctor', 'backup doctor')).to eq(2)
+      expect(listed('doctor', 'docter')).to include("no command contains 'docter'")
+    end
   end
 end
