@@ -32,7 +32,7 @@ RSpec.describe 'commands in the documentation' do
 
   named.call(%r{\A(\./run-tests|(tools|lab|bench)/[a-z-]+)( |\z)}).each do |command, page|
     it "#{page}: #{command}" do
-      program = command.split.first.delete_prefix('./')
+      program = command.sub(%r{\A\./run-tests full}, 'tools/test-full').split.first.delete_prefix('./')
       next if File.directory?(File.join(root, program))
 
       expect(File).to be_executable(File.join(root, program))
