@@ -14,10 +14,15 @@ module Lab
     # One that answered nothing for so long hangs, and is asked last for some time: each question to it costs seconds.
     HANGS = 1
     LAST_FOR = 10
+    NO_GREETING = 'reading initial communication packet'
 
     # The time between two acknowledged rows: seconds, when it was over, and how long each answer was waited for. As
     # text, it tells of those that took longest.
     Gap = Struct.new(:seconds, :over, :answers) do
+      def stall
+        seconds - answers.sum { |answer, took| answer.include?(NO_GREETING) ? took : 0 }
+      end
+
       def to_s
         waited = answers.max_by(3) { |_, took| took }
                         .map { |answer, took| format('%<answer>s, %<took>.2f s', answer: answer, took: took) }
@@ -61,6 +66,12 @@ module Lab
     # The longest time without an acknowledged row, in seconds, while they were written last.
     def longest_gap
       @gaps.map(&:seconds).max || 0
+    end
+
+    # As longest_gap, without the time spent on connecting to a server that never greeted the client. A server that
+    # shuts down keeps its socket open until it has left the cluster, while the others take writes.
+    def longest_stall
+      @gaps.map(&:stall).max || 0
     end
 
     # How many rows there are, and where the time of the longest gap went.

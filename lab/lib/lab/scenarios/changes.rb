@@ -20,7 +20,7 @@ module Lab
     end
 
     def expect_left_in_order(ledger)
-      expect ledger.longest_gap < SUSPECT_SECONDS, "a member did not leave in order: #{ledger}"
+      expect ledger.longest_stall < SUSPECT_SECONDS, "a member did not leave in order: #{ledger}"
     end
 
     # All runs there are go on until each member has had its turn.

@@ -46,8 +46,11 @@ module Lab
       machines.map { |machine| server_journal(machine).scan(/Starting MariaDB \S+ source revision/).size }
     end
 
+    # Reads the whole journal: mariabackup's script logs with logger(1), which may exit before journald finds its unit.
     def full_transfers
-      cluster.members.sum { |machine| server_journal(machine).scan('SST completed on joiner').size }
+      cluster.members.sum do |machine|
+        machine.run('journalctl', '--no-pager', '--output=cat').scan('SST completed on joiner').size
+      end
     end
 
     # Neither the block, nor agent runs and systemctl after it, start a server on these.
