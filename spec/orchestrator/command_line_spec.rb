@@ -50,7 +50,8 @@ RSpec.describe 'the command line of puppet galera' do
 
   { 'restart' => nil, 'restart cluster_1' => nil, 'restart db2' => db2, 'exclude cluster_1 DB3.Example.com' => db3,
     'maintenance DB1 on --reason --latest' => db1, 'rebuild db3 --from db2' => db3, 'stop --yes --dry-run' => nil,
-    'start --yes --dry-run' => nil, 'backup --yes --dry-run' => nil }.each do |line, member|
+    'start --yes --dry-run' => nil, 'backup --yes --dry-run' => nil, 'restart --reb --time 5m' => nil,
+    'restart db2 --no-trace --log_level=err --color false -E production' => db2 }.each do |line, member|
     it "previews '#{line}'" do
       expect(galera(line)).to match([0, include('cluster' => 'cluster_1', 'member' => member, 'done' => false)])
     end
@@ -69,6 +70,10 @@ RSpec.describe 'the command line of puppet galera' do
     'restart --rebot' => "did you mean '--reboot'?",
     '--timeout 5 stop' => 'the action comes first',
     'stop --for 2h --yes' => "'stop' has no option --for",
+    'switchover --to db3 --yes' => "'switchover' has no option --to",
+    "restore --to='2027-01-31 9:05' --yes" => "'restore' has no option --to; did you mean '--until'?",
+    'restart --name db3 --yes' => "'restart' has no option --name",
+    'restart -y' => "did you mean '--yes'?",
     'exclude cluster_1 --yes' => 'an argument is missing',
     'exclude cluster_2 --yes' => 'neither a cluster nor a member',
     'restart db --yes' => 'neither a cluster nor a member',

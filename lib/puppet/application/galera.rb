@@ -13,6 +13,7 @@ class Puppet::Application::Galera < Puppet::Application::FaceBase # rubocop:disa
   EXIT_CODES = { 'healthy' => 0, 'maintenance' => 0, 'unknown' => 1 }.freeze
   NOT_HEALTHY = 2
   INTERRUPTED = 130
+  NO_SUCH_OPTION = [OptionParser::InvalidOption, OptionParser::AmbiguousOption].freeze
 
   option('--json') { |_| self.render_as = :json }
   option('--dry-run')
@@ -30,12 +31,20 @@ class Puppet::Application::Galera < Puppet::Application::FaceBase # rubocop:disa
   def parse_options
     @typed = command_line.args.map(&:scrub)
     super
-    foreign = foreign_flag
-    raise OptionParser::InvalidOption, foreign if foreign
   rescue OptionParser::ParseError => e
     Puppet::Util::Log.newdestination(:console)
     self.render_as = :json if @typed.join(' ').match?(/(\A| )--(json|render-as[ =]json)( |\z)/)
     fail_with(ArgumentError.new(option_error(e)))
+  end
+
+  # The parser completes any flag to one of Puppet's settings, and Puppet then ignores it: `restore --to 9:05` would be
+  # top_level_facts_soft_limit, and restore to no time. `--name` is a setting too, but whoever types it means a member.
+  def handlearg(flag, value)
+    setting = Puppet.settings.setting(flag.sub(/\A--(\[no-\])?/, ''))
+    typed = @typed.grep(/\A-/).map { |word| word[/\A[^=]*/].sub(/\A--?(no-)?/, '').tr('-', '_') }
+    raise OptionParser::InvalidOption if setting.name == :name || (typed & [setting.name.to_s, setting.short]).empty?
+
+    super
   end
 
   def main
@@ -86,18 +95,12 @@ class Puppet::Application::Galera < Puppet::Application::FaceBase # rubocop:disa
     command ? "#{fault}; did you mean '#{command}'?" : fault
   end
 
-  # Puppet would take `stop --for 2h` for its setting forge_authorization, and stop the cluster for good.
-  def foreign_flag
-    others = face.usages.values.flat_map(&:flags).reject { |flag| usage.flags.any? { |own| own.start_with?(flag) } }
-    ((@typed - options.values - command_line.args).map { |word| word[/\A[^=]*/] } & others).first
-  end
-
   def option_error(error)
     flag = error.args.first[/\A[^=]*/]
     words = @typed.take_while { |word| !word.start_with?('-') }
     return "the action comes first: puppet galera <action> #{flag}" unless action
     return no_action(words) if @is_default_action && intended(words)
-    return error.message unless error.is_a?(OptionParser::InvalidOption)
+    return error.message unless NO_SUCH_OPTION.include?(error.class)
 
     "'#{action.name}' has no option #{flag}#{Suggestion.text(flag, usage.flags)}"
   end

@@ -11,7 +11,7 @@ module PuppetX
         # The words of patronictl and other tools
         SYNONYMS = { 'list' => 'status', 'reinit' => 'rebuild', 'reboot' => 'restart', 'unpause' => 'resume',
                      'log' => 'history', 'timeline' => 'history', '--format' => '--render-as',
-                     '--force' => '--yes', '-y' => '--yes' }.freeze
+                     '--force' => '--yes', '-y' => '--yes', '--to' => '--until' }.freeze
 
         def self.nearest(word, known)
           plain = word.scrub.downcase
