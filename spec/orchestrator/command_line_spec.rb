@@ -64,6 +64,8 @@ RSpec.describe 'the command line of puppet galera' do
   { 'cluster_1 backup' => "did you mean 'puppet galera backup cluster_1'?",
     'cluster_1 restart --reboot' => "did you mean 'puppet galera restart cluster_1'?",
     'stauts' => "did you mean 'puppet galera status'?",
+    'health' => "did you mean 'puppet galera status'?",
+    'rolling-restart' => "did you mean 'puppet galera restart'?",
     'list --offline' => "did you mean 'puppet galera status'?",
     'emergency-start --prepare' => "did you mean 'puppet galera emergency_start'?",
     'status cluster_1 backup' => 'too many arguments',

@@ -102,7 +102,8 @@ RSpec.describe 'puppet galera' do
       expect([code, err]).to eq([0, ''])
       expect(out.lines.map(&:chomp)).to include(
         'db2 was Primary when it last reported, at position 5 of u: if it still runs, there will be two clusters; ' \
-        'what was written after that report is lost, unless the others keep running', 'dry run: nothing was changed',
+        'later writes that reached no other member are lost, unless the others keep running',
+        'dry run: nothing was changed',
         'to do it: puppet galera exclude cluster_1 db2 --yes'
       )
       expect(status(@daemon.own)[1].lines.first).to include('2 of 3 members')

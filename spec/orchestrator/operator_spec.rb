@@ -75,7 +75,7 @@ RSpec.describe PuppetX::Plan::Operator do
 
   it 'knows who may not, and what there is not' do
     expect { operator(@daemon.identity('db1')).order('desk 1', 'results', { 'to' => 1 }) }
-      .to raise_error(described_class::Failed, /'db1' may not call/)
+      .to raise_error(described_class::Failed, /'db1' may not call.*on the orchestrator's host/)
     expect do
       api.order('none', 'results', { 'to' => 1 })
     end.to raise_error(described_class::UnknownCluster, /no cluster 'none'/)

@@ -62,7 +62,7 @@ RSpec.describe 'The writer' do
   end
 
   it 'moves by a switchover, and only to a candidate' do
-    expect { switchover(db2) }.to raise_error(/declare galera::haproxy/)
+    expect { switchover(db2) }.to raise_error(/galera::watcher::health_port.*declare galera::haproxy/)
     members.await { members.timeline.include?('The cluster is healthy') } # the history has only what changes later
     members.elect('writer', 'ineligible', 'ineligible')
     expect { switchover }.to raise_error(/no other member can be the writer/)

@@ -60,6 +60,9 @@ Puppet::Face.define(:galera, '0.1.0') do
       SEEN is the time of that run; such a report is valid for --max-age. A cluster is healthy only while each
       member's watcher can log in as an ordinary client.
 
+      ROLE is the member's number, and says nothing about writes: a line below the table names the writer once a load
+      balancer asks for one. RESOURCE and PLAN are the Puppet resource and the plan that manage the member.
+
       Each problem comes with a next step. Notices, such as a setting that weakens durability, do not change the health.
       LAG, RECV-Q and SEND-Q show how far a member is behind; PAUSED is the share of the last 30 s spent in flow
       control. Backups follow the members; one that is overdue or has failed is a notice.
@@ -168,9 +171,9 @@ Puppet::Face.define(:galera, '0.1.0') do
       running, you may end up with two clusters. The orchestrator records who decided, and what the members had reported
       by then.
 
-      An excluded member that comes back rejoins as soon as it meets the conditions for joining. Until then, the cluster
-      is not bootstrapped while anything answers at its address. If that address now belongs to another machine, use
-      --forget.
+      An excluded member that comes back is a member again after its next agent run, if it meets the conditions for
+      joining. Until then, the cluster is not bootstrapped while anything answers at its address. If that address now
+      belongs to another machine, use --forget.
 
       Exit codes: 0 if the decision was accepted or only shown, 1 if it was refused.
     TEXT

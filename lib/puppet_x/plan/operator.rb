@@ -210,6 +210,7 @@ module PuppetX
         message, help = [message, help].map { |text| text && Table.printable(text.to_s) }
         return NotTaken.new(message, code, help) if NOT_TAKEN.include?(code)
         return Failed.new("#{@url} is older than this command: run 'puppet agent -t' there") if code == 'not_found'
+        return Failed.new("#{message}; run this as root on the orchestrator's host") if code == 'forbidden'
 
         FAILURES.fetch(code, Failed).new(message)
       rescue JSON::ParserError, KeyError, NoMethodError

@@ -17,7 +17,7 @@ TEST_F(Exclusion, TheOthersGoOnWithoutOneThatNeverComesBack) {
   EXPECT_THAT(bootstrapping(), IsEmpty());
   EXPECT_EQ(say("exclusions", "db3"),
             "db3 was Primary when it last reported, at position 100 of " + std::string(kOne) +
-                ": if it still runs, there will be two clusters; what was written after that report is lost");
+                ": if it still runs, there will be two clusters; later writes that reached no other member are lost");
   apply_all();
   EXPECT_THAT(bootstrapping(), ElementsAre("db2"));
   EXPECT_TRUE(emitted("db1", "Galera_member"));

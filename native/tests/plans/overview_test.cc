@@ -306,6 +306,21 @@ TEST_F(Overview, AnOutageNamesTheMemberThatAllWaitFor) {
   for (const auto& member : shown.at("members").as_array()) EXPECT_EQ(member.at("old_position"), true);
 }
 
+// After a power cut, Galera waits in its start for the members of the last component.
+TEST_F(Overview, NeitherAStartNorPatienceIsAdvisedWhileAllWaitForASilentMember) {
+  for (const char* name : {"db1", "db2"}) sees(name, R"({"server": "starting", "sql": "none"})");
+  is_silent("db3");
+  const auto advised = advice("problems");
+  ASSERT_FALSE(advised.empty());
+  EXPECT_THAT(advised.front(), HasSubstr("all members wait for db3"));
+  EXPECT_THAT(advised, testing::Each(testing::Not(testing::AnyOf(HasSubstr("galera start"), HasSubstr("wait until")))));
+}
+
+TEST_F(Overview, AStopDuringAnAgentRunIsNotBlamedOnAPerson) {
+  sees("db2", R"({"server": "stopped", "sql": "none", "agent": "running"})");
+  EXPECT_THAT(problems(), ElementsAre("db2 is stopped, and its agent is running"));
+}
+
 TEST_F(Overview, EveryHealthButHealthyHasANextStep) {
   for (const char* seen : {kFailed, kByHand, kHeld, kAlone, R"({"server": "starting"})", "{}", "null"}) {
     for (const char* name : {"db1", "db2", "db3"}) sees(name, kSynced);

@@ -34,7 +34,7 @@ module PuppetX
             .compact
         end
 
-        # +id+: of a backup, or 'newest'.
+        # +id+: of a backup, or 'newest' or 'latest'.
         def verify(name, id, progress, cluster: nil)
           repository, manifest = find(name, id, cluster)
           record = writable?(repository, progress)
@@ -82,7 +82,7 @@ module PuppetX
         def find(name, id, cluster)
           config = Config.only(name)
           repository = Repository.new(config, cluster: cluster || config.cluster)
-          manifest = id == 'newest' ? repository.backups.last : repository.backup(id, damaged: true)
+          manifest = %w[newest latest].include?(id) ? repository.backups.last : repository.backup(id, damaged: true)
           raise Error, "the repository #{repository.location} has no backup that can be verified" unless manifest
 
           [repository, manifest]

@@ -52,7 +52,13 @@ module PuppetX
         @arbitrator ? state == 'running' : SERVING.include?(state)
       end
 
+      # Any other stopped member makes the cluster degraded.
+      def in_maintenance?
+        !serving? && cluster_health == 'maintenance' && %w[held stopped].include?(report.dig('seen', 'server'))
+      end
+
       def own_problem
+        return problem('maintenance', 'this member is in maintenance', ASK) if in_maintenance?
         return problem('degraded', "this member is #{state}", how_to_start) unless serving?
 
         seen = report['seen'] || {}
@@ -69,7 +75,7 @@ module PuppetX
       end
 
       def cluster_problem
-        return if cluster_health == 'healthy'
+        return if cluster_health == 'healthy' || in_maintenance?
         return problem(cluster_health, "the orchestrator reports: #{cluster_health}", ASK) unless cluster_health.empty?
 
         cause = report.empty? ? 'no watcher of this release runs here' : 'the orchestrator has not sent it lately'

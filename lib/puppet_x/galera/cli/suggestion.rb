@@ -10,6 +10,7 @@ module PuppetX
       module Suggestion
         # The words of patronictl and other tools
         SYNONYMS = { 'list' => 'status', 'reinit' => 'rebuild', 'reboot' => 'restart', 'unpause' => 'resume',
+                     'health' => 'status', 'writer' => 'status', 'rolling-restart' => 'restart',
                      'log' => 'history', 'timeline' => 'history', '--format' => '--render-as',
                      '--force' => '--yes', '-y' => '--yes', '--to' => '--until' }.freeze
 

@@ -190,6 +190,14 @@ RSpec.describe PuppetX::Galera::ClusterStatus do
         expect(described_class.members('c1', nil)).to have_attributes(health: 'degraded', size: 1)
       end
 
+      { 'held' => 'maintenance', 'running' => 'degraded' }.each do |seen, shown|
+        it "is #{shown} during a maintenance if its server is stopped now, and the watcher saw it #{seen}" do
+          look.main_pid = 0
+          watcher_reports('maintenance', server: seen)
+          expect(status).to include('health' => shown)
+        end
+      end
+
       { 'healthy' => 'healthy', 'degraded' => 'degraded', '' => 'unknown' }.each do |received, shown|
         it "is #{shown} if the watcher has received '#{received}'" do
           watcher_reports(received)
