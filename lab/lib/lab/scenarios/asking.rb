@@ -100,3 +100,28 @@ Lab::Scenario.define 'reason-in-the-log-file', 'a start fails, and only the log 
   expect_ok run_agent(machine)
   expect_whole
 end
+
+Lab::Scenario.define 'reason-read-late', 'journald reads why a start failed only after the unit has failed' do
+  formed_cluster
+  machine = member(3)
+  machine.write('/run/systemd/system/fails.service', <<~UNIT)
+    [Service]
+    Type=oneshot
+    ExecStart=/bin/sh -c 'echo the reason; exit 1'
+  UNIT
+  machine.run('systemctl', 'daemon-reload')
+  begin
+    machine.run('systemctl', 'kill', '--signal=STOP', 'systemd-journald')
+    expect !machine.try('systemctl', 'start', 'fails').ok?, 'the unit has started'
+  ensure
+    machine.run('systemctl', 'kill', '--signal=CONT', 'systemd-journald')
+  end
+  quoted = machine.run('ruby', '-I', machine.run('puppet', 'config', 'print', 'libdir').chomp, '-e', <<~RUBY)
+    require 'puppet'
+    require 'puppet_x/galera/mariadb/unit'
+    unit = PuppetX::Galera::Unit.new('fails')
+    puts unit.journal(10, unit.look.invocation)
+  RUBY
+  machine.run('systemctl', 'reset-failed', 'fails')
+  expect quoted == "the reason\n", "the module finds #{quoted.inspect} in the journal"
+end

@@ -2,6 +2,7 @@
 
 require_relative '../system/activity'
 require_relative '../system/command'
+require_relative 'journal'
 require_relative 'server_program'
 
 module PuppetX
@@ -122,10 +123,7 @@ module PuppetX
 
       # The newest lines the service itself wrote, oldest first; of its last start where systemd knows it.
       def journal(lines, invocation = nil)
-        which = invocation.to_s.empty? ? ["--unit=#{name}"] : ["_SYSTEMD_INVOCATION_ID=#{invocation}"]
-        result = Command.run('journalctl', '--quiet', '--no-pager', '--output=cat', "--lines=#{lines}", *which,
-                             timeout: COMMAND_TIMEOUT)
-        result.ok? ? result.out.lines.map(&:chomp) : []
+        invocation.to_s.empty? ? Journal.of_unit(name, lines) : Journal.of_start(name, lines, invocation.to_s)
       end
 
       private
