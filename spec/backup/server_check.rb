@@ -32,7 +32,11 @@ RSpec.describe 'backups of a real server' do
   after(:context) { @galera.stop }
 
   let(:folder) { Dir.mktmpdir }
-  let(:values) { { 'name' => 'nightly', 'cluster' => 'c1', 'member' => 'db1', 'repository' => folder, 'key' => key } }
+  # By default a backup would become due in an example that runs at midnight.
+  let(:values) do
+    { 'name' => 'nightly', 'cluster' => 'c1', 'member' => 'db1', 'repository' => folder, 'key' => key,
+      'schedule' => (Time.now.utc + (12 * 3600)).strftime('%H:%M UTC') }
+  end
   let(:server) { PuppetX::Galera::Server.new }
   let(:steps) { [] }
   let(:progress) { steps.method(:push) }
