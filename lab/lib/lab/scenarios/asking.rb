@@ -104,7 +104,8 @@ end
 Lab::Scenario.define 'reason-read-late', 'journald reads why a start failed only after the unit has failed' do
   formed_cluster
   machine = member(3)
-  machine.write('/run/systemd/system/fails.service', <<~UNIT)
+  unit = '/etc/systemd/system/fails.service'
+  machine.write(unit, <<~UNIT)
     [Service]
     Type=oneshot
     ExecStart=/bin/sh -c 'echo the reason; exit 1'
@@ -123,5 +124,6 @@ Lab::Scenario.define 'reason-read-late', 'journald reads why a start failed only
     puts unit.journal(10, unit.look.invocation)
   RUBY
   machine.run('systemctl', 'reset-failed', 'fails')
+  machine.run('rm', unit)
   expect quoted == "the reason\n", "the module finds #{quoted.inspect} in the journal"
 end
