@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../../support/acts'
+require_relative '../../support/fake_path'
 require_relative '../../support/system_table_files'
 
 RSpec.describe 'The types for upgrades' do
@@ -37,7 +38,7 @@ RSpec.describe 'The types for upgrades' do
       allow(server).to receive_messages(socket: '/s', client: instance_double(PuppetX::Galera::Client, admitted: login))
       SystemTableFiles.write(directory, rewritten: 101_119, kept: 101_119)
       SystemTableFiles.write("#{directory}/new", rewritten: 110_809, kept: 101_119)
-      stub_const('ENV', ENV.to_h.merge('PATH' => "#{directory}:#{ENV.fetch('PATH')}"))
+      fake_path("#{directory}:#{ENV.fetch('PATH')}")
     end
 
     it 'upgrades once, without replication, and with no password in the arguments' do

@@ -4,6 +4,7 @@ require 'fileutils'
 require 'open3'
 require 'puppet_x/galera/mariadb/server_program'
 require 'tmpdir'
+require_relative '../../../../support/fake_path'
 
 # The class, and the program that systemd calls: both have to find the same server.
 RSpec.describe PuppetX::Galera::ServerProgram do
@@ -50,7 +51,7 @@ RSpec.describe PuppetX::Galera::ServerProgram do
 
   it 'finds the one of a package in the folders that an agent may not have in its path' do
     stub_const("#{described_class}::FOLDERS", [directory])
-    stub_const('ENV', ENV.to_h.merge('PATH' => '/nowhere')) # this host may have a server
+    fake_path('/nowhere') # this host may have a server
     server = program('mysqld')
     expect([described_class.path, described_class.installed?]).to eq([server, true])
   end

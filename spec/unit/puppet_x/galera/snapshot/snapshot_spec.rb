@@ -7,6 +7,7 @@ require 'puppet_x/galera/snapshot/beginning'
 require 'puppet_x/galera/snapshot/format'
 require 'puppet_x/galera/snapshot/installation'
 require 'puppet_x/galera/snapshot/source'
+require_relative '../../../../support/fake_path'
 
 RSpec.describe 'A snapshot' do
   let(:directory) { Dir.mktmpdir }
@@ -109,7 +110,7 @@ RSpec.describe 'A snapshot' do
 
     it 'names the package of a program that is missing' do
       allow(described_class).to receive(:need).and_call_original
-      stub_const('ENV', ENV.to_h.merge('PATH' => directory))
+      fake_path(directory)
       stub_const('PuppetX::Galera::Command::FOLDERS', [])
       expect { format(file('b', "XBSTCK01\0")) }
         .to raise_error(Puppet::Error, %r{for the snapshot /the/source.sql .* the package mariadb-backup})
