@@ -29,7 +29,9 @@ RSpec.describe 'files/quick_autoload.rb' do
       Puppet::Util::Log.newdestination(:console)
       ENVIRONMENT = Puppet::Node::Environment.create(:demo, [])
       LOADER = Puppet::Util::Autoload
-      def load_demo(name) = LOADER.load_file("demo/\#{name}", ENVIRONMENT)
+      def load_demo(name)
+        LOADER.load_file("demo/\#{name}", ENVIRONMENT)
+      end
       $count = 0
       #{script}
     RUBY

@@ -54,12 +54,14 @@ RSpec.describe PuppetX::Galera::Backup::Logs::Cache do
   end
 
   define_method(:full_answers) do |requests|
+    result = nil # RSpec 3.9 does not return the block's value
     RSpec::Mocks.with_temporary_scope do
       stub_const("#{logs}::Proof", full_proof)
       stub_const("#{logs}::Indexes", Class.new(logs::Indexes) { alias_method :outlines, :segments })
       allow(described_class).to receive(:of).and_return(described_class.new)
-      answers(requests)
+      result = answers(requests)
     end
+    result
   end
 
   def requests(random)
