@@ -37,8 +37,9 @@ class Puppet::Application::Galera < Puppet::Application::FaceBase # rubocop:disa
     fail_with(ArgumentError.new(option_error(e)))
   end
 
-  # The parser completes any flag to one of Puppet's settings, and Puppet then ignores it: `restore --to 9:05` would be
-  # top_level_facts_soft_limit, and restore to no time. `--name` is a setting too, but whoever types it means a member.
+  # OptionParser expands an unknown flag to the Puppet setting that it abbreviates, and Puppet then ignores it. So
+  # `restore --to 9:05` would match top_level_facts_soft_limit, and restore the backup without any later transaction.
+  # This refuses such abbreviations, and also the setting `--name`, which users mistake for a way to name a member.
   def handlearg(flag, value)
     setting = Puppet.settings.setting(flag.sub(/\A--(\[no-\])?/, ''))
     typed = @typed.grep(/\A-/).map { |word| word[/\A[^=]*/].sub(/\A--?(no-)?/, '').tr('-', '_') }
