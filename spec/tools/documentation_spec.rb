@@ -41,6 +41,11 @@ RSpec.describe 'the documentation' do
     end
   end
 
+  it 'shows an action in the README as the tested example has it' do
+    file, action = text.call('README.md').match(/^```puppet\n# (\S+\.plan)\n(.*?)^```$/m).captures
+    expect(text.call("examples/modules/formation/#{file}")).to include(action)
+  end
+
   it 'has every page in the index' do
     listed = text.call('docs/README.md').scan(/^\| \[.*?\]\((.*?)\)/).flatten
     expect(Dir.glob('{,development/}*.md', base: File.join(root, 'docs')) - listed).to eq %w[README.md]
