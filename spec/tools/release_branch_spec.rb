@@ -161,6 +161,33 @@ RSpec.describe 'tools/release-branch' do
       .to eq("planworks-galera 0.2.0\n\nBuilt from #{git('rev-parse', 'main', at: 'clone')}.\n")
   end
 
+  describe '--push' do
+    def published
+      git('log', '--format=%s%d', 'release', at: 'origin.git').lines(chomp: true)
+    end
+
+    it 'goes from a clone to the pushed branch' do
+      write('clone/tools/install-dependencies', "#!/bin/sh\ntouch ../installed\n", 0o755)
+      write('clone/tools/build-release',
+            "#!/bin/sh -e\ntest -f ../installed\nmkdir \"$2\"\ncp '#{archive('0.2.0')}' \"$2\"\n", 0o755)
+      commit_source
+      release('--push', 'origin')
+      expect(published).to eq(['planworks-galera 0.2.0 (tag: v0.2.0, release)'])
+    end
+
+    it 'continues a branch that the clone has never fetched, and accepts a release that is published already' do
+      %w[second third].each { |name| git('clone', '--quiet', '--depth=1', "file://#{@dir}/origin.git", name) }
+      release('--push', 'origin', archive('0.2.0'))
+      release('--push', './origin.git', archive('0.3.0'), at: 'second')
+      release('--push', 'origin', archive('0.2.0'), at: 'third')
+      expect(published).to eq(['planworks-galera 0.3.0 (tag: v0.3.0, release)', 'planworks-galera 0.2.0 (tag: v0.2.0)'])
+    end
+
+    it 'refuses a remote that it cannot read before it builds' do
+      expect(run('--push', 'nowhere')).to match([/nowhere cannot be read \(see above\)\n\z/, 1])
+    end
+  end
+
   describe 'refuses, and changes nothing, when' do
     def expect_refusal(saying, *arguments)
       before = refs

@@ -1,0 +1,77 @@
+---
+# Tests every change, and publishes a release for a tag source-VERSION. The tag vVERSION belongs to the compiled release.
+name: CI
+
+on:
+  pull_request:
+  push:
+    branches: [main]
+    tags: ['source-*']
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    container:
+      image: debian:12
+      # The lab boots systemd containers on loop devices, and its overlays need an ordinary file system below them.
+      options: --privileged --init --cgroupns=host
+      volumes: ['/dev:/dev', '/mnt:/var/tmp']
+    steps:
+      - name: Install Git
+        run: |
+          chmod 1777 /var/tmp
+          apt-get -qq update && apt-get -qq install --no-install-recommends ca-certificates git
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - name: Run the README's two commands
+        run: .ci/run
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-logs
+          path: build/test-logs
+
+  release:
+    if: github.ref_type == 'tag'
+    needs: test
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container: debian:12
+    concurrency: release
+    permissions:
+      contents: write
+    steps:
+      - name: Install Git
+        run: |
+          apt-get -qq update && apt-get -qq install --no-install-recommends ca-certificates gh git jq
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          git config --global user.name 'github-actions[bot]'
+          git config --global user.email 'github-actions[bot]@users.noreply.github.com'
+      - uses: actions/checkout@v4
+      - name: Compare the tag with metadata.json
+        run: |
+          version=$(jq --raw-output .version metadata.json)
+          if [[ $GITHUB_REF_NAME != "source-$version" ]]; then
+            echo "metadata.json has version $version, so the tag must be source-$version" >&2
+            exit 1
+          fi
+      - name: Build the archive
+        run: |
+          tools/install-dependencies --demo
+          tools/build-release
+      - name: Push the release branch
+        run: tools/release-branch --push origin pkg/*.tar.gz
+      - name: Publish the archive, its checksum and its bill of materials
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: gh release create "v${GITHUB_REF_NAME#source-}" --verify-tag --notes "Built from $GITHUB_SHA." pkg/*
