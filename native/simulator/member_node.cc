@@ -46,6 +46,7 @@ MemberNode::MemberNode(World& world, Link& network, FakeGalera& galera, std::sha
       index_(index),
       name_("db" + std::to_string(index + 1)),
       domain_(std::move(host.domain)),
+      title_(std::move(host.title)),
       refreshes_(host.refreshes),
       disk_(std::move(host.state)),
       acted_(disk_.has_value()) {}
@@ -60,8 +61,8 @@ auto MemberNode::of_this_run(F&& body) {
 agent::SessionSetup MemberNode::setup() {
   agent::SessionSetup setup;
   setup.process.plan = "galera::host";
-  setup.process.identity = {certname(), "Galera::Host[cluster_member]"};
-  setup.process.title = "cluster_member";
+  setup.process.identity = {certname(), "Galera::Host[" + title_ + "]"};
+  setup.process.title = title_;
   HashBuilder parameters;
   parameters.set("cluster", Value::string("cluster_1"));
   parameters.set("host", Value::string(certname()));
@@ -69,6 +70,8 @@ agent::SessionSetup MemberNode::setup() {
   if (manifest.misspelt) {
     const auto section = HashBuilder().set("max_conections", Value::integer(300)).build();
     parameters.set("override_options", HashBuilder().set("mysqld", section).build());
+  } else if (manifest.override_options.is(values::Kind::hash)) {
+    parameters.set("override_options", manifest.override_options);
   }
   setup.process.parameters = parameters.build();
   setup.program = program_;
@@ -284,7 +287,7 @@ void MemberNode::persist() {
 }
 
 void MemberNode::call(const agent::Exchange& exchange) {
-  network_.call({certname(), "Galera::Host[cluster_member]"}, exchange,
+  network_.call({certname(), "Galera::Host[" + title_ + "]"}, exchange,
                 of_this_run([this, id = exchange.id](const std::optional<agent::Answer>& answer) {
                   if (answer) {
                     session_->answered(id, *answer, world_.now());

@@ -19,6 +19,7 @@ class MemberNode {
     bool refreshes = false;              // a catalog may refresh the service
     std::string domain = "example.com";
     std::optional<std::string> state = {};   // the state file of a member that was there before
+    std::string title = "cluster_member";    // of its galera::host
   };
   MemberNode(World& world, Link& network, FakeGalera& galera, std::shared_ptr<const engine::Program> program, std::size_t index,
              Host host);
@@ -26,6 +27,7 @@ class MemberNode {
   // What its manifest says, from the next run on.
   struct Manifest {
     bool present = true;
+    values::Value override_options = {};
     bool misspelt = false;               // one of override_options: the server does not start with it
     FakeGalera::Snapshot snapshot = FakeGalera::Snapshot::whole;
   };
@@ -81,7 +83,7 @@ class MemberNode {
   FakeGalera& galera_;
   std::shared_ptr<const engine::Program> program_;
   std::size_t index_;
-  std::string name_, domain_;
+  std::string name_, domain_, title_;
   bool refreshes_;
 
   std::optional<std::string> disk_;      // the state file, as it is after a crash

@@ -7,22 +7,32 @@ require 'puppet_x/galera/backup/preparation'
 require 'puppet_x/galera/backup/run'
 require 'puppet_x/galera/backup/target'
 
-RSpec.describe 'a repository that 0.3.0 has written' do
+RSpec.describe 'a repository of a released version' do
   backup = PuppetX::Galera::Backup
-  fixture = File.expand_path('../fixtures/backups/0.3.0', __dir__)
   config = backup::Config.new('name' => 'nightly', 'cluster' => 'cluster_1', 'member' => 'db1',
                               'repository' => '/srv/released', 'key' => 'a throwaway key for tests only')
+  usual = { 'backup' => {}, 'latest' => { 'latest' => true } }
+  requests = {
+    '0.3.0' => usual.merge('seqno-40' => { 'until_seqno' => 40 }),
+    '0.4.0' => usual.merge('long-term' => { 'backup' => '20261229T030807Z' }, 'seqno-39' => { 'until_seqno' => 39 },
+                           'skip-71' => { 'latest' => true, 'skip' => '71' })
+  }
 
-  before { FileUtils.cp_r(fixture, '/srv/released') }
   after { FileUtils.rm_rf(['/srv/released', '/var/lib/restored']) }
 
-  { 'backup' => {}, 'seqno-40' => { 'until_seqno' => 40 }, 'latest' => { 'latest' => true } }.each do |name, request|
-    it "gives the rows of expected-#{name}.tsv" do
-      repository = backup::Repository.new(config)
-      preparation = backup::Preparation.new(repository, backup::Target.resolve(repository, request), ->(_) {})
-      found = nil
-      preparation.into('/var/lib/restored') { |sql| found = sql.query(File.read("#{fixture}/checksums.sql")) }
-      expect(found).to eq(File.readlines("#{fixture}/expected-#{name}.tsv", chomp: true).map { |row| row.split("\t") })
+  requests.each do |version, named|
+    fixture = File.expand_path("../fixtures/backups/#{version}", __dir__)
+
+    named.each do |name, request|
+      it "gives the rows of #{version}/expected-#{name}.tsv" do
+        FileUtils.cp_r(fixture, '/srv/released')
+        repository = backup::Repository.new(config)
+        preparation = backup::Preparation.new(repository, backup::Target.resolve(repository, request), ->(_) {})
+        found = nil
+        preparation.into('/var/lib/restored') { |sql| found = sql.query(File.read("#{fixture}/checksums.sql")) }
+        expected = File.readlines("#{fixture}/expected-#{name}.tsv", chomp: true)
+        expect(found).to eq(expected.map { |row| row.split("\t") })
+      end
     end
   end
 end

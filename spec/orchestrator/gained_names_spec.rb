@@ -53,7 +53,7 @@ RSpec.describe 'The names that the plans have gained since a release' do
         played, process = play(parent, gained.declarations(public: public))
         expect(played).to eq(expected)
         { 'variables' => gained.variables, 'queues' => gained.queues }.each do |kind, names|
-          expect(names).not_to be_empty
+          expect(names).not_to be_empty unless version == releases.last
           twice = process[kind].keys.grep(/::/).map { |name| name.split('::').last }
           expect(names - twice).to eq([])
         end

@@ -19,7 +19,7 @@ namespace {
 using testing::AllOf;
 using testing::HasSubstr;
 
-constexpr Instant kAfterwards{seconds(1'798'400'000)};
+constexpr Instant kAfterwards{seconds(1'798'600'000)};
 
 const Plans& shipped() {
   static const Plans plans = load_plans(PLAN_MODULE_ROOT).value();
@@ -66,6 +66,12 @@ FakeGalera::Found found_in(const std::string& state_file) {
   return found;
 }
 
+std::string title_in(const std::string& state_file) {
+  const std::string resource = text_or_none(boost::json::parse(state_file).at("process").at("resource"));
+  const std::size_t begin = resource.find('[') + 1;
+  return resource.substr(begin, resource.size() - begin - 1);
+}
+
 class Released : public testing::Test {
  protected:
   void open(const std::string& state) {
@@ -78,7 +84,11 @@ class Released : public testing::Test {
       const auto text = text_of(folder_of(state) / ("db" + std::to_string(i + 1) + ".json"));
       found_.push_back(found_in(text));
       members_.push_back(std::make_unique<MemberNode>(world_, *network_, galera_, shipped().host, i,
-                                                      MemberNode::Host{.domain = "lab.test", .state = text}));
+                                                      MemberNode::Host{.domain = "lab.test", .state = text, .title = title_in(text)}));
+      if (state.starts_with("712d313/")) {             // as its manifest had it
+        const auto section = values::HashBuilder().set("event_scheduler", values::Value::string("ON")).build();
+        members_.back()->manifest.override_options = values::HashBuilder().set("mysqld", section).build();
+      }
     }
     orchestrator_->start();
   }
@@ -182,16 +192,20 @@ TEST_P(ReleasedExclusion, TakesTheExcludedMemberBack) {
 INSTANTIATE_TEST_SUITE_P(Position, ReleasedExclusion,
                          testing::Values(Case{"b896a25", 21}, Case{"b896a25", 28}, Case{"b896a25", 35}, Case{"e3c8b93", 3}, Case{"e3c8b93", 9}));
 
-TEST_F(Released, AHealthyClusterOfTheThirdReleaseRestartsNoServer) {
-  open("63d3abb/healthy");
+class ReleasedWithPlannedWork : public Released, public testing::WithParamInterface<std::string> {};
+
+INSTANTIATE_TEST_SUITE_P(Release, ReleasedWithPlannedWork, testing::Values("63d3abb", "712d313"));
+
+TEST_P(ReleasedWithPlannedWork, AHealthyClusterRestartsNoServer) {
+  open(GetParam() + "/healthy");
   find_all();
   run({0, 1, 2});
   expect_whole();
   for (std::size_t i = 0; i < 3; ++i) EXPECT_EQ(galera_.starts(i), 0U);
 }
 
-TEST_F(Released, AMaintenanceLastsUntilTheOperatorEndsIt) {
-  open("63d3abb/one-in-maintenance");
+TEST_P(ReleasedWithPlannedWork, AMaintenanceLastsUntilTheOperatorEndsIt) {
+  open(GetParam() + "/one-in-maintenance");
   find_all();
   for (int i = 0; i < 3; ++i) run({0, 1, 2});
   EXPECT_EQ(galera_.component_size(), 2U);
@@ -203,8 +217,8 @@ TEST_F(Released, AMaintenanceLastsUntilTheOperatorEndsIt) {
   EXPECT_EQ(galera_.restarts() + galera_.starts(0) + galera_.starts(2), 0U);
 }
 
-TEST_F(Released, APlannedStopLastsUntilTheOperatorStartsTheCluster) {
-  open("63d3abb/stopped-by-plan");
+TEST_P(ReleasedWithPlannedWork, APlannedStopLastsUntilTheOperatorStartsTheCluster) {
+  open(GetParam() + "/stopped-by-plan");
   find_all();
   const std::int64_t newest = found_[galera_.newest()].seqno;
   for (int i = 0; i < 3; ++i) run({0, 1, 2});
@@ -215,6 +229,19 @@ TEST_F(Released, APlannedStopLastsUntilTheOperatorStartsTheCluster) {
   EXPECT_EQ(galera_.restarts(), 1U);
   EXPECT_THAT(trace_.str(), HasSubstr(" mariadbd: bootstraps at " + std::to_string(newest) + "\n"));
   expect_whole();
+}
+
+TEST_F(Released, APauseLastsUntilTheOperatorResumes) {
+  open("712d313/paused");
+  found_[1].running = false;
+  find_all();
+  for (int i = 0; i < 3; ++i) run({0, 1, 2});
+  EXPECT_EQ(galera_.starts(1), 0U);
+
+  ASSERT_TRUE(orchestrator_->order("resume_requests", true).value().ok());
+  for (int i = 0; i < 5 && galera_.component_size() < 3; ++i) run({0, 1, 2});
+  expect_whole();
+  EXPECT_EQ(galera_.restarts() + galera_.starts(0) + galera_.starts(2), 0U);
 }
 
 }  // namespace
