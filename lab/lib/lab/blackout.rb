@@ -1,43 +1,81 @@
 # frozen_string_literal: true
 
+require 'json'
 require_relative 'ledger'
 
 module Lab
-  # The end of the demo: all members lose power during writes, and nobody helps the cluster afterwards.
+  # The end of the demo: the members lose power one after another during writes, and nobody helps the cluster.
+  #
+  # The first member crashes, and a UPS shuts the others down. Galera cannot recover from that: it restores a cluster
+  # only if all members of the last Primary component have crashed.
   class Blackout
     ROWS = 40
-    RECOVERY_SECONDS = 300
+    RECOVERY_SECONDS = 180
+    GRANT = 'A member may bootstrap the cluster'
 
-    def initialize(members)
+    def initialize(members, server)
       @members = members
+      @server = server
       @ledger = Ledger.new(members)
     end
 
-    # Raises unless the cluster comes back with every acknowledged row.
+    # Raises unless the cluster waits for the newest member, and then comes back by one grant with all rows.
     def call
       @members.each(&:sync) # Puppet does not sync the certificates and plugins of a first run
-      @ledger.keep { cut_power }
-      puts "All members lost power after #{@ledger.rows} acknowledged rows. They boot now, and nobody logs in."
-      seconds = recover
+      earlier = history
+      @ledger.keep { @members.each { |machine| lose_power(machine) } }
+      *oldest, newest = @members
+      boot_without(newest, oldest) unless oldest.empty?
+      seconds = recover_with(newest)
+      check_grant(history - earlier)
       complaints = @ledger.complaints
       raise Error, complaints.join('; ') unless complaints.empty?
 
-      puts "The cluster was back after #{seconds.round} s. Every member has all #{@ledger.rows} rows."
+      puts "The cluster was back after #{seconds.round} s, by one grant. Every member has all #{@ledger.rows} rows."
     end
 
     private
 
-    def cut_power
+    # The crash of one of two members would leave no quorum for further rows.
+    def lose_power(machine)
       @ledger.wait_for_rows(ROWS)
-      Machine.cut(@members)
+      crashes = machine == @members.first && @members.size > 2
+      crashes ? machine.cut : machine.shut_down
+      puts "#{machine.name} #{crashes ? 'loses power' : 'is shut down by its UPS'} after #{@ledger.rows} rows."
     end
 
-    def recover
+    def boot_without(newest, oldest)
+      puts "Power returns for #{oldest.map(&:name).join(', ')}, without the last rows. Nobody logs in."
+      oldest.each(&:boot).each(&:wait_until_booted)
+      status = Shell.wait_until("the status to name #{newest.name}", seconds: RECOVERY_SECONDS, every: 1) do
+        text = @server.machine.try('puppet', 'galera', 'status').out
+        text if text.include?("all members wait for #{newest.certname}, which")
+      end
+      puts '', 'puppet# puppet galera status', status, ''
+      early = oldest.find { |machine| Status.wsrep(machine)&.fetch('wsrep_cluster_status') == 'Primary' }
+      raise Error, "#{early.name} is Primary without the newest rows" if early
+    end
+
+    def recover_with(newest)
+      puts "Power returns for #{newest.name}."
       from = Shell.now
-      @members.each(&:boot)
+      newest.boot
       Shell.wait_until('the cluster to come back', seconds: RECOVERY_SECONDS, every: 0.5) { Status.whole?(@members) }
-      @members.each(&:wait_until_booted)
+      newest.wait_until_booted
       Shell.now - from
+    end
+
+    def check_grant(events)
+      own = events.reject { |event| event['member'] }
+      puts '', "The cluster's entries in 'puppet galera history':"
+      puts own.map { |event| "  #{event['time']}  #{event['text']}" }, ''
+      grants = own.count { |event| event['text'].start_with?(GRANT) }
+      raise Error, "the history has #{grants} grants instead of one" unless grants == 1
+    end
+
+    def history
+      json = @server.machine.run(*%W[puppet galera history #{Settings::CLUSTER} --limit 1000 --render-as json])
+      JSON.parse(json).fetch('events')
     end
   end
 end

@@ -30,8 +30,8 @@ module Lab
       'exec' => ['MACHINE -- COMMAND...', 'run a command on a machine', "Exits with the command's own exit code."],
       'cut' => ['MACHINE|all', 'power cut: its processes are gone, and so is what they had not synced',
                 'All machines that are named lose power at one moment.'],
-      'blackout' => ['', 'cut the power of all members during writes, and watch the cluster come back',
-                     'Exits 0 only if it comes back by itself with every acknowledged row.'],
+      'blackout' => ['', 'take the power from one member after another, and watch the cluster come back',
+                     'Exits 0 only if it waits for the newest member, and comes back by one grant with all rows.'],
       'off' => ['MACHINE|all', 'switch off in order: the database server stops, and the disk keeps everything', nil],
       'boot' => ['MACHINE|all', 'boot a machine that is off', nil],
       'unplug' => ['MACHINE', 'pull its network cable', nil],
@@ -151,7 +151,7 @@ module Lab
 
     def command_blackout(argv)
       parse(argv)
-      Blackout.new(@cluster.select('all')).call
+      Blackout.new(@cluster.select('all'), @cluster.server).call
     end
 
     def command_off(argv)
