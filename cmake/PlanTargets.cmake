@@ -2,6 +2,8 @@
 # A layer links with the layers it names and no others; the linker (-Wl,--no-undefined on shared objects, static
 # archives resolved per test binary) thus shows a dependency that points the wrong way.
 
+include(PlanUnits)
+
 add_library(plan_options INTERFACE)
 target_compile_options(plan_options INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wnon-virtual-dtor -Woverloaded-virtual -Wimplicit-fallthrough
@@ -70,6 +72,7 @@ target_compile_definitions(plan_boost INTERFACE BOOST_JSON_STATIC_LINK BOOST_ALL
 function(plan_layer name)
   cmake_parse_arguments(ARG "" "" "SOURCES;DEPENDS;SYSTEM" ${ARGN})
   add_library(plan_${name} STATIC ${ARG_SOURCES})
+  plan_units(plan_${name} ${ARG_SOURCES})
   target_link_libraries(plan_${name} PRIVATE plan_options)
   foreach(layer ${ARG_DEPENDS})
     target_link_libraries(plan_${name} PUBLIC plan_${layer})
@@ -80,6 +83,7 @@ endfunction()
 function(plan_executable name)
   cmake_parse_arguments(ARG "" "" "SOURCES;DEPENDS;SYSTEM" ${ARGN})
   add_executable(${name} ${ARG_SOURCES})
+  plan_units(${name} ${ARG_SOURCES})
   target_link_libraries(${name} PRIVATE plan_options)
   foreach(layer ${ARG_DEPENDS})
     target_link_libraries(${name} PRIVATE plan_${layer})

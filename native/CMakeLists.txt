@@ -4,3 +4,15 @@ foreach(layer base diagnostics syntax format types values zones yaml functions c
     add_subdirectory(${layer})
   endif()
 endforeach()
+
+# A release spends the compiler's time where plans run and messages are read; those layers keep -O3.
+if(CMAKE_BUILD_TYPE STREQUAL "Release")
+  foreach(layer diagnostics syntax check agent orchestrator orchestrator_http orchestrator_sqlite orchestrator_postgres)
+    target_compile_options(plan_${layer} PRIVATE -O2)
+  endforeach()
+  foreach(target planctl plan_format plan_language_server plan_yaml plan_watch plan_orchestrator_config plan_orchestrator_daemon)
+    if(TARGET ${target})
+      target_compile_options(${target} PRIVATE -O1)
+    endif()
+  endforeach()
+endif()

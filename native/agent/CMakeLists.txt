@@ -1,3 +1,5 @@
+plan_apart(state_lock.cc)
+
 find_package(OpenSSL REQUIRED)
 plan_layer(agent
   SOURCES conversation.cc json.cc runner.cc sealed.cc session.cc state_file.cc state_lock.cc state_text.cc trace.cc

@@ -1,3 +1,5 @@
+plan_apart(net.cc nodes.cc joins.cc)
+
 plan_layer(engine
   SOURCES bundle.cc program.cc compile.cc compile_plan.cc compile_action.cc compile_expression.cc compile_names.cc
           compile_calls.cc compile_control.cc compile_program.cc evaluate.cc nodes.cc nodes_control.cc expression.cc joins.cc

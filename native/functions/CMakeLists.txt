@@ -1,3 +1,12 @@
+plan_apart(digests.cc)
+plan_apart(iteration.cc)
+plan_apart(numbers.cc)
+plan_apart(scan.cc)
+plan_apart(strings.cc)
+plan_apart(times.cc)
+plan_apart(tree.cc)
+plan_apart(values.cc)
+
 find_package(OpenSSL REQUIRED)
 
 plan_layer(functions

@@ -1,3 +1,5 @@
+plan_apart(json_targets.cc)
+
 # plan_fuzz_target(NAME CORPUS COUNT): libFuzzer's binary where PLAN_FUZZ is on; in every build, a test that replays the
 # corpus and COUNT mutations of it.
 plan_layer(fuzz SOURCES targets.cc mutation.cc syntax_targets.cc format_target.cc checker_target.cc evaluator_target.cc json_targets.cc

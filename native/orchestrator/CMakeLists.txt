@@ -1,3 +1,8 @@
+plan_apart(service/watch.cc)
+plan_apart(http/server.cc http/routes.cc)
+plan_apart(http/stream.cc)
+plan_apart(store/postgres/libpq.cc)
+
 # The service alone (no socket, no file) is what the simulator links with.
 plan_layer(orchestrator_store
   SOURCES store/files.cc store/memory.cc
@@ -18,8 +23,7 @@ plan_layer(orchestrator_postgres
           standby/campaign.cc standby/declaration_set.cc standby/election.cc standby/switchover.cc
   DEPENDS orchestrator orchestrator_sqlite)
 # GCC 12 mixes up the alternatives of a Result that holds a unique_ptr, when it inlines its destructor.
-set_source_files_properties(store/postgres/servers.cc standby/campaign.cc
-  PROPERTIES COMPILE_OPTIONS $<$<CXX_COMPILER_ID:GNU>:-Wno-free-nonheap-object>)
+target_compile_options(plan_orchestrator_postgres PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-free-nonheap-object>)
 target_include_directories(plan_orchestrator_postgres SYSTEM PRIVATE ${LIBPQ_INCLUDE_DIR})
 
 plan_layer(orchestrator
@@ -35,12 +39,10 @@ plan_layer(orchestrator_access
   DEPENDS orchestrator types certificates
   SYSTEM OpenSSL::SSL OpenSSL::Crypto)
 
-set_source_files_properties(
-  http/response_text.cc http/status.cc daemon.cc main.cc tenure/postgres.cc tenure/sqlite.cc
-  PROPERTIES COMPILE_DEFINITIONS PLAN_VERSION="${PROJECT_VERSION}")
-if(PLAN_SANITIZE)   # a check that clang 14 cannot compile into coroutines; behind the option that turns it on
+if(PLAN_SANITIZE AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  # a check that clang 14 cannot compile into coroutines; behind the option that turns it on
   set_source_files_properties(http/calls.cc http/connection.cc http/server.cc http/stream.cc http/turns.cc
-    PROPERTIES COMPILE_OPTIONS $<$<CXX_COMPILER_ID:Clang>:-fno-sanitize=function>)
+    PROPERTIES COMPILE_OPTIONS -fno-sanitize=function)
 endif()
 file(GLOB page CONFIGURE_DEPENDS page/*.html page/*.css page/*.js page/*.svg)
 add_custom_command(
@@ -71,3 +73,7 @@ plan_layer(orchestrator_daemon
 plan_program(plan-orchestrator
   SOURCES main.cc
   DEPENDS orchestrator_daemon)
+
+foreach(target plan_orchestrator_http plan_orchestrator_daemon plan-orchestrator)
+  target_compile_definitions(${target} PRIVATE PLAN_VERSION="${PROJECT_VERSION}")
+endforeach()

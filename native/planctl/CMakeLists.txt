@@ -1,3 +1,10 @@
+plan_apart(ast.cc eval.cc)
+plan_apart(bundle.cc graph.cc)
+plan_apart(check.cc run.cc)
+plan_apart(fmt.cc test.cc)
+plan_apart(tokens.cc verify.cc)
+plan_apart(orchestrator.cc)
+
 find_path(CLI11_INCLUDE_DIR CLI/CLI.hpp REQUIRED)
 
 file(GLOB diagnostic_pages CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/docs/diagnostics/P*.md)

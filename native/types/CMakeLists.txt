@@ -1,3 +1,5 @@
+plan_apart(text.cc)
+
 # Regular expressions are PCRE2's, linked statically: a member of a cluster needs nothing installed for them.
 find_library(PCRE2_STATIC NAMES libpcre2-8.a REQUIRED)
 

@@ -1,3 +1,7 @@
+plan_apart(arithmetic.cc timestamp_format.cc)
+plan_apart(comparison.cc json_read.cc)
+plan_apart(written.cc)
+
 # The one translation unit with Boost.JSON's definitions; not ours, so without our warnings.
 add_library(plan_json_library STATIC boost_json.cc)
 target_link_libraries(plan_json_library PUBLIC plan_boost)

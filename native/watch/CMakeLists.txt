@@ -1,3 +1,8 @@
+plan_apart(log.cc pacing.cc)
+plan_apart(client_probe.cc prober.cc scheduled_events.cc)
+plan_apart(work_meter.cc)
+plan_apart(elector.cc writer_table.cc)
+
 # MariaDB's own client library, unpacked from Debian's package (tools/fetch-libmariadb). It wants the OpenSSL that the rest
 # has, and zlib.
 find_library(MARIADB_STATIC libmariadb.a PATHS ${PLAN_DEPS}/libmariadb/lib NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH)

@@ -40,6 +40,18 @@ RSpec.describe 'tools/lint-cpp' do
     expect(lint).to match([/checked 1 files/, true])
   end
 
+  it "checks the sources of the build's unit together, with its flags and without the exempt ones" do
+    unit = 'build/dev/base/Unity/unity_1_cxx.cxx'
+    file unit, %w[old one two].map { |name| "#include \"#{root}/native/base/#{name}.cc\"\n" }.join
+    entry = { directory: root, command: "c++ -DONE=1 -I#{root}/native -c #{root}/#{unit}", file: "#{root}/#{unit}" }
+    file 'build/dev/compile_commands.json', [entry].to_json
+    file 'native/base/one.cc', "const int one = ONE;\n"
+    file 'native/base/two.cc', "const int two = one + 1;\n"
+    expect(lint).to match([/checked 2 files/, true])
+    file 'native/base/two.cc', untidy
+    expect(lint).to match([/two\.cc:1:.*nullptr/, false])
+  end
+
   it 'allows 120 columns, and wraps longer lines with --fix' do
     file 'native/tests/new_test.cc', "int #{'a' * 111} = 1;\n"
     expect(lint).to match([anything, true])

@@ -1,3 +1,5 @@
+plan_apart(state_lock_test.cc)
+
 plan_test(agent
   SOURCES conversation_test.cc demo.cc hanging.cc json_test.cc runner_test.cc session_test.cc state_file_test.cc
           state_lock_test.cc test_orchestrator.cc trace_test.cc

@@ -1,3 +1,5 @@
+plan_apart(message_test.cc reload_test.cc snapshot_test.cc)
+
 plan_test(engine PARTS 2
   SOURCES
     fixture.cc

@@ -1,3 +1,6 @@
+plan_apart(tls_test.cc)
+plan_apart(migration_test.cc)
+
 plan_test(orchestrator_store PARTS 2
   SOURCES migration_test.cc postgres_server.cc postgres_test.cc store_contract_test.cc sqlite_test.cc
   DEPENDS orchestrator_postgres)

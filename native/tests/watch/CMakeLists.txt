@@ -1,3 +1,5 @@
+plan_apart(health_server_test.cc stall_meter_test.cc long_work_test.cc)
+
 if(TARGET plan_watch)
   # In parts, which wait most of the time.
   plan_test(watch PARTS 4
