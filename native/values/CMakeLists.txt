@@ -1,4 +1,5 @@
 plan_apart(arithmetic.cc timestamp_format.cc)
+plan_apart(time.cc)
 plan_apart(comparison.cc json_read.cc)
 plan_apart(written.cc)
 
