@@ -1,6 +1,7 @@
 plan_apart(ast.cc eval.cc)
 plan_apart(bundle.cc graph.cc)
-plan_apart(check.cc run.cc)
+plan_apart(check.cc)
+plan_apart(run.cc)
 plan_apart(fmt.cc test.cc)
 plan_apart(tokens.cc verify.cc)
 plan_apart(orchestrator.cc)
