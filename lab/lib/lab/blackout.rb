@@ -46,7 +46,7 @@ module Lab
 
     def boot_without(newest, oldest)
       puts "Power returns for #{oldest.map(&:name).join(', ')}, without the last rows. Nobody logs in."
-      oldest.each(&:boot).each(&:wait_until_booted)
+      oldest.each(&:boot).each(&:wait_until_usable)
       status = Shell.wait_until("the status to name #{newest.name}", seconds: RECOVERY_SECONDS, every: 1) do
         text = @server.machine.try('puppet', 'galera', 'status').out
         text if text.include?("all members wait for #{newest.certname}, which")
