@@ -662,6 +662,8 @@ components:
                 type: string
                 nullable: true
                 description: 'writer, leaving, candidate or ineligible; null until a load balancer checks /writer'
+              handover: {type: string, nullable: true, description: the sessions for which its handover waits}
+              proxies: {type: array, items: {type: string}, description: 'on the writer, each galera::haproxy that reaches it'}
               restart_order: {type: integer, nullable: true, description: how many members come before it in a rolling restart}
               milestones: {type: object, nullable: true, additionalProperties: true, description: 'sentences for the timeline, by topic'}
               rebuild: {type: string, nullable: true, description: 'its last rebuild: pending, blocked or done'}

@@ -1,7 +1,7 @@
 # @summary An HAProxy that sends all clients to the writer of a cluster. The title is the cluster's name.
 #
 # It is a service of its own, `galera-haproxy-NAME`, so it runs beside an HAProxy that puppetlabs-haproxy or anything else
-# configures. It needs HAProxy 2.6 or newer.
+# configures. It needs HAProxy 2.4 or newer.
 #
 # Each agent run gets the members from the orchestrator, and keeps those that it has if that fails. Allow this host's
 # certificate the route `/plan/v1/clusters/*/overview` in `authorization` of `galera::orchestrator`, and set
@@ -10,9 +10,9 @@
 # @param ensure
 #   `absent` removes the service. The package stays.
 # @param bind
-#   Where clients connect to reach the writer. On a member, MariaDB has port 3306. A change restarts the service.
+#   Where clients connect to reach the writer. On a member, take another port than MariaDB. A change restarts the service.
 # @param read_bind
-#   Where clients connect to be spread over all members. Default: nowhere. A change restarts the service.
+#   Where clients connect to be spread over the members other than the writer. Default: nowhere. A change restarts the service.
 # @param member_port
 #   The members' port for clients.
 # @param health_port
@@ -21,7 +21,7 @@
 #   For how many seconds a new connection waits while there is no writer. Keep it above
 #   `galera::watcher::handover_timeout`.
 # @param max_connections
-#   How many clients it serves at once. Further ones wait.
+#   How many clients each port serves at once. Further ones wait.
 # @param orchestrator_url
 #   The URL of the orchestrator. Default: port 8146 of the node's Puppet Server.
 #
@@ -49,6 +49,9 @@ define galera::haproxy (
   $service = "galera-haproxy-${cluster}"
   $config  = "/etc/${service}.cfg" # sites purge /etc/haproxy, or load all files in it
   $unit    = "/etc/systemd/system/${service}.service"
+  $helper  = "/usr/local/sbin/${service}-helper"
+  $state   = "/var/lib/${service}"
+  $proxy   = $trusted['certname'].lest || { 'proxy' }.regsubst(/[^\w.-]/, '_', 'G')
 
   exec { "reload systemd for ${service}":
     command     => 'systemctl daemon-reload',
@@ -62,22 +65,34 @@ define galera::haproxy (
       ensure => stopped,
       enable => false,
     }
-    -> file { [$config, $unit]:
+    -> exec { "sign off ${service}":
+      command => "${helper} sign-off",
+      onlyif  => "test -x ${helper}",
+      path    => ['/usr/bin', '/bin'],
+    }
+    -> file { [$config, $unit, "${unit}.d/writer.conf", $helper, $state]:
       ensure => absent,
+      force  => true,
     }
   } else {
     galera::shared_resource('package', 'haproxy', { 'ensure' => 'installed' })
+    galera::shared_resource('package', 'socat', { 'ensure' => 'installed' })
 
-    # The workaround has a condition, which HAProxy understands since 2.5.
-    $recent   = $facts['os']['name'] == 'Debian' and versioncmp($facts['os']['release']['major'], '12') >= 0
+    galera::haproxy_ports { $cluster:
+      binds       => [$bind, $read_bind].filter |$address| { $address != undef },
+      member_port => $member_port,
+      health_port => $health_port,
+    }
+
     $template = epp('galera/haproxy.cfg.epp', {
         'service'         => $service,
+        'proxy'           => $proxy,
         'bind'            => $bind,
         'read_bind'       => $read_bind,
         'health_port'     => $health_port,
         'connect_wait'    => $connect_wait,
         'max_connections' => $max_connections,
-        'workaround'      => if $recent { file('galera/haproxy-3.0.cfg') } else { '' },
+        'workaround'      => file('galera/haproxy-3.0.cfg'),
     })
     $source = {
       'cluster'      => $cluster,
@@ -94,10 +109,34 @@ define galera::haproxy (
         owner  => 'root',
         group  => 'root',
         mode   => '0644';
+      [$state, "${unit}.d"]:
+        ensure => directory;
+      "${state}/writer":
+        before => File[$config];
+      $helper:
+        mode    => '0755',
+        content => epp('galera/galera-haproxy-helper.epp', {
+            'service'     => $service,
+            'proxy'       => $proxy,
+            'config'      => $config,
+            'health_port' => $health_port,
+        });
+      # Apart from the unit, whose change would cut all connections.
+      "${unit}.d/writer.conf":
+        content => @("UNIT"/$),
+          # This file is managed by Puppet (galera::haproxy).
+          [Service]
+          StateDirectory=${service}
+          ExecReload=
+          ExecReload=-${helper} save
+          ExecReload=/bin/kill -USR2 \$MAINPID
+          ExecStop=-${helper} save
+          | UNIT
+        require => File[$config];
       $config:
         content      => Deferred('galera::haproxy_config', [$template, $source]),
-        validate_cmd => '/usr/sbin/haproxy -c -f %',
-        require      => Package['haproxy'];
+        validate_cmd => "${helper} check %",
+        require      => [Package['haproxy', 'socat'], File[$helper]];
       $unit:
         content => epp('galera/galera-haproxy.service.epp', {
             'service' => $service,
@@ -107,7 +146,13 @@ define galera::haproxy (
         require => File[$config];
     }
 
-    exec { "reload ${service}":
+    exec { "reload systemd for the drop-in of ${service}":
+      command     => 'systemctl daemon-reload',
+      path        => ['/usr/bin', '/bin'],
+      refreshonly => true,
+      subscribe   => File["${unit}.d/writer.conf"],
+    }
+    -> exec { "reload ${service}":
       command     => "systemctl reload ${service}.service",
       onlyif      => "systemctl is-active --quiet ${service}.service",
       path        => ['/usr/bin', '/bin'],

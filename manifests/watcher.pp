@@ -28,8 +28,12 @@
 #   connect only from the member itself, such as through a local proxy. Default: the member's address, or the one in
 #   `bind-address`.
 # @param handover_timeout
-#   For how many seconds a writer that hands over waits until its clients have stopped writing. No member takes new
-#   connections meanwhile. Afterwards, two members take writes until those clients have left. Default: 3.
+#   For how many seconds a handover may keep new connections waiting. If sessions of `galera::haproxy` have not ended by
+#   then (at least 3 seconds), the writer serves again and tries later. Clients of other load balancers stay on the old
+#   writer. Default: 3.
+# @param probe_skips_init_connect
+#   Whether each member grants `CONNECTION ADMIN` to the account of its client probe, outside of replication. Set it if
+#   `init_connect` writes or needs privileges. Going back to `false` does not revoke it.
 #
 # @example A health check for HAProxy, in Hiera
 #   # galera::watcher::health_port: 9200
@@ -40,6 +44,7 @@ class galera::watcher (
   Optional[Integer[1, 65535]] $health_port              = undef,
   Boolean                     $available_when_donor     = false,
   Boolean                     $available_when_read_only = true,
+  Boolean                     $probe_skips_init_connect = false,
 
   Optional[Variant[Galera::Address, Galera::Absolute_path]] $client_address   = undef,
   Optional[Integer[0, 300]]                                 $handover_timeout = undef,
@@ -104,6 +109,13 @@ class galera::watcher (
       group   => 'root',
       mode    => '0644',
       content => $client_address.then |$address| { "${address.regsubst(/\A\[(.*)\]\z/, '\1')}\n" },
+    }
+
+    file { "${directory}/skip-init-connect":
+      ensure => if $probe_skips_init_connect { 'file' } else { 'absent' },
+      owner  => 'root',
+      group  => 'root',
+      mode   => '0644',
     }
 
     file { $program:

@@ -21,7 +21,7 @@ class GaleraTask
     'start' => -> { start },
     'stop' => -> { change(:stop, [], 'timeout') },
     'restart' => -> { change(:restart, [*@member], 'timeout', 'reboot', 'cancel', 'allow_read_only') },
-    'switchover' => -> { change(:switchover, [*@member], 'timeout') },
+    'switchover' => -> { change(:switchover, [*@member], 'timeout', 'max_wait', 'cut') },
     'maintenance' => lambda {
       change(:maintenance, [@member, switch], 'timeout', 'reason', 'for', 'until', 'allow_read_only')
     },

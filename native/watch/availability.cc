@@ -24,7 +24,8 @@ bool is_brief_donor(const Seen& seen) {
 }
 
 Availability judge(const std::optional<Seen>& seen, const AvailabilityRules& rules) {
-  if (!seen) return {false, "The state of the database server is not known."};
+  // Load balancers look for the words "node is synced".
+  if (!seen || seen->answer.sql == Sql::denied) return {true, "Cannot check whether this node is synced.", "available"};
   const Answer& answer = seen->answer;
   if (answer.connections_full) return {false, "The database server has too many connections."};
   if (answer.sql != Sql::ok) return {false, "The database server does not answer."};
@@ -48,11 +49,20 @@ Availability availability(const std::vector<std::optional<Seen>>& seen, const Av
     if (worst.available) worst = judge(one, rules);
   }
   if (!worst.available || drained.empty()) return worst;
-  const bool draining = std::any_of(seen.begin(), seen.end(), [&](const auto& one) { return one->invocation == drained; });
+  const bool draining = std::any_of(seen.begin(), seen.end(), [&](const auto& one) { return one && one->invocation == drained; });
   return draining ? Availability{false, "Galera cluster node is draining.", "draining"} : worst;
 }
 
+std::string_view reader_access(const Seen& seen, const Availability& general) {
+  if (general.available) return "open";
+  // A dump that locks all tables desyncs the member, and must not be cut for that.
+  const bool desynced = seen.answer.cluster_status == "Primary" && seen.answer.local_state == "Donor/Desynced";
+  const bool works = (desynced && !seen.answer.rejects_queries) || seen.answer.connections_full;
+  return works || general.cause == "draining" ? "keep" : "closed";
+}
+
 Fitness writer_fitness(Seen seen, AvailabilityRules rules, bool sends_clients_away) {
+  if (seen.answer.sql == Sql::denied) return sends_clients_away ? Fitness::unfit : Fitness::unknown;
   const bool full = std::exchange(seen.answer.connections_full, false);
   const bool donor = seen.answer.local_state == "Donor/Desynced";
   // The watcher cannot log in to a full server, so only the election's own connection knows more.

@@ -58,11 +58,24 @@ json::object write_seen(const Seen& seen) {
   return all;
 }
 
+json::object write_clients(const WriterReport& writer) {
+  json::object proxies;
+  for (const auto& [name, proxy] : writer.proxies) proxies[name] = {{"state", proxy.state}, {"reaches", proxy.reaches}};
+  json::array awaited;
+  for (const auto& one : writer.awaited) awaited.push_back({{"id", one.id}, {"account", one.account}, {"work", one.work}});
+  json::object all;
+  if (!proxies.empty()) all["proxies"] = std::move(proxies);
+  if (!awaited.empty()) all["awaited_sessions"] = std::move(awaited);
+  return all;
+}
+
 // Apart from `seen`, in which orchestrators before 0.3.0 refuse arrays and objects.
 json::object write_details(const Seen& seen) {
   json::object settings;
   for (const auto& [name, value] : seen.answer.settings) settings[name] = value;
-  json::object all{{"components", to_json(seen.components)}, {"settings", std::move(settings)}};
+  json::object all = write_clients(seen.writer);
+  all["components"] = to_json(seen.components);
+  all["settings"] = std::move(settings);
   if (seen.probed.events) {
     auto& events = all["events"].emplace_object();
     for (const auto& [name, state] : *seen.probed.events) events[name] = state;
@@ -109,7 +122,9 @@ std::string write_call(const std::string& cluster, const std::string& known, std
 }
 
 std::string write_local_status(const std::string& cluster, const std::string& health, const Seen& seen) {
-  return json::serialize(json::object{{"cluster", cluster}, {"health", health}, {"seen", write_seen(seen)}});
+  json::object all = write_clients(seen.writer);
+  all.insert({{"cluster", cluster}, {"health", health}, {"seen", write_seen(seen)}});
+  return json::serialize(all);
 }
 
 Result<Reply> read_reply(std::string_view body) {

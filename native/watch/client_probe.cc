@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "watch/disk_space.h"
+#include "watch/log.h"
 #include "watch/scheduled_events.h"
 #include "watch/server_socket.h"
 
@@ -24,6 +25,7 @@ constexpr const char* kSettings =
 // collation, engine, time zone or locale.
 constexpr std::array<unsigned, 16> kMistakes{1054, 1064, 1115, 1146, 1193, 1229, 1231, 1232,
                                              1238, 1253, 1273, 1286, 1298, 1305, 1621, 1649};
+constexpr std::chrono::minutes kMaxRootPause{1}, kRepairPause{10};
 constexpr unsigned kNoSuchTable = 1146;
 constexpr unsigned kTooManyConnections = 1040;
 
@@ -78,7 +80,7 @@ std::optional<ProbeTarget> probe_target(int pid, const Answer& answer) {
   if (answer.cluster_status != "Primary" || (!synced && answer.local_state != "Donor/Desynced")) return std::nullopt;
   if (answer.rejects_queries || answer.connections_full) return std::nullopt;
   // On a full disk CREATE USER would hang with the lock that all logins need.
-  return ProbeTarget{pid, answer.by_option_files, synced && !first_full(answer.directories)};
+  return ProbeTarget{pid, synced && !first_full(answer.directories)};
 }
 
 std::string without_port(const std::string& address) {
@@ -101,12 +103,34 @@ std::optional<std::string> client_host(const std::string& bind_address, const st
 Probed ClientProbe::run(const ProbeTarget& target) {
   const auto socket = server_socket(target.pid);
   if (!socket) return {failure(Verdict::unknown, "slow", "the server has closed its socket")};
-  Session session(Clock::now() + kTimeout);
-  auto root = session.connect_as_root(*socket, target.by_option_files);
+  // The server logs each denied login.
+  const auto now = Clock::now();
+  if (root_rejection_ &&
+      now < root_rejection_->last +
+                std::min<Clock::duration>(root_rejection_->last - root_rejection_->first, kMaxRootPause)) {
+    return {root_rejection_->result};
+  }
+  Session session(now + kTimeout);
+  auto root = session.connect(*socket, root_logins_);
+  if (is_denial(root.error)) {
+    root_rejection_ = Rejection{"", failure(Verdict::unknown, "root", "root cannot log in: " + root.message),
+                                root_rejection_ ? root_rejection_->first : now, now};
+    return {root_rejection_->result};
+  }
+  root_rejection_.reset();
   if (root.ok()) root = session.run(kRootSession);
   if (!root.ok()) return {login_failure(root)};
   auto events = read_scheduled_events(session);
+  if (target.may_create_account) repair_watch_account(session);
   return {weigh(check(session, target)), std::move(events)};
+}
+
+void ClientProbe::repair_watch_account(Session& root) {
+  if (Clock::now() < no_repair_before_) return;
+  if (const auto ready = ensure_watch_account(root, directory_); !ready) {
+    say(Level::warning, "cannot set up the account galera_watch, so root polls instead: " + ready.error().message);
+    no_repair_before_ = Clock::now() + kRepairPause;
+  }
 }
 
 // The session begins as root's and ends as the client's, so the probe never takes two connections.

@@ -9,7 +9,7 @@
 #include <optional>
 #include <string>
 
-#include "watch/probe_account.h"
+#include "watch/accounts.h"
 #include "watch/seen.h"
 #include "watch/session.h"
 
@@ -18,7 +18,6 @@ namespace plan::watch {
 // What the probe must know of a server that has answered.
 struct ProbeTarget {
   int pid = 0;
-  bool by_option_files = false;  // how root logs in
   bool may_create_account = false;
 
   bool operator==(const ProbeTarget&) const = default;
@@ -52,11 +51,14 @@ class ClientProbe {
     Clock::time_point first, last;
   };
 
+  void repair_watch_account(Session& root);
   ClientCheck check(Session& session, const ProbeTarget& target);
   [[nodiscard]] ClientCheck weigh(ClientCheck result) const;
 
   std::string directory_;
-  std::optional<Rejection> rejection_;
+  std::vector<Login> root_logins_ = logins_with("");
+  std::optional<Rejection> rejection_, root_rejection_;
+  Clock::time_point no_repair_before_{};
 };
 
 }  // namespace plan::watch

@@ -11,6 +11,7 @@
 
 #include <mysql.h>
 
+#include "watch/accounts.h"
 #include "watch/gcache_meter.h"
 #include "watch/server_socket.h"
 #include "watch/session.h"
@@ -45,10 +46,11 @@ constexpr const char* kVariables =
     "SHOW GLOBAL VARIABLES WHERE Variable_name IN ('read_only', 'max_connections', 'datadir', 'log_bin_basename',"
     " 'innodb_log_group_home_dir', 'innodb_doublewrite', 'innodb_flush_log_at_trx_commit', 'innodb_flush_method',"
     " 'log_bin', 'sync_binlog', 'sync_frm', 'wsrep_desync', 'wsrep_on', 'wsrep_reject_queries', 'wsrep_provider_options',"
-    " 'tx_read_only', 'transaction_read_only')";
+    " 'tx_read_only', 'transaction_read_only', 'max_connect_errors', 'host_cache_size', 'skip_name_resolve')";
 // Those of them that the orchestrator gets
 constexpr std::array kSettings{"innodb_doublewrite", "innodb_flush_log_at_trx_commit", "innodb_flush_method", "log_bin",
-                               "sync_binlog", "sync_frm", "wsrep_desync", "wsrep_on", "wsrep_reject_queries"};
+                               "sync_binlog", "sync_frm", "wsrep_desync", "wsrep_on", "wsrep_reject_queries",
+                               "max_connect_errors", "host_cache_size", "skip_name_resolve"};
 constexpr const char* kComponent =
     "SET STATEMENT lock_wait_timeout = 0, max_statement_time = 0.5 FOR"
     " SELECT c.cluster_uuid, c.view_id, c.view_seqno, m.node_name"
@@ -59,8 +61,6 @@ constexpr std::array kSession{"SET SESSION wsrep_sync_wait = 0, autocommit = 1",
                               "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED"};
 constexpr unsigned kTooManyConnections = 1040;
 constexpr std::string_view kNoUuid = "00000000-0000-0000-0000-000000000000";
-// The server answers and rejects the account, as in lib/puppet_x/galera/mariadb/client.rb.
-constexpr std::array<unsigned, 12> kDenied{1045, 1130, 1131, 1251, 1275, 1524, 1698, 1820, 1862, 2059, 4150, 4151};
 
 struct Close {
   void operator()(MYSQL* connection) const { mysql_close(connection); }
@@ -70,8 +70,6 @@ struct FreeResult {
 };
 using Connection = std::unique_ptr<MYSQL, Close>;
 using Rows = std::map<std::string, std::string>;
-
-bool denied(unsigned code) { return std::find(kDenied.begin(), kDenied.end(), code) != kDenied.end(); }
 
 Answer without_login(unsigned code) { return {.sql = Sql::silent, .connections_full = code == kTooManyConnections}; }
 
@@ -187,31 +185,30 @@ struct Database::State {
   Clock::duration limit = kPatience; // after which it is given up
   bool on_reserve = false;           // the connection may be the one that is reserved for administrators
   Clock::time_point no_component_before{};
-  bool used_option_files = false;
+  std::string directory, password;   // of the watcher's account
   std::optional<std::int64_t> seqno; // of the last answer
 
   void hang_up();
   Talk<Answer> begin_talk();
   Talk<std::optional<Component>> ask_for_component();
   Answer go_on(Clock::duration patience);
-  Operation<MYSQL*> log_in(const std::string& socket, bool by_option_files);
+  Operation<MYSQL*> log_in(const std::string& socket, const Login& account);
   Operation<int> ask(const char* query);
   Operation<MYSQL_RES*> take_rows();
 };
 
-Database::Database() : state_(std::make_unique<State>()) {}
+Database::Database(std::string directory) : state_(std::make_unique<State>()) { state_->directory = std::move(directory); }
 Database::~Database() = default;
 
-Operation<MYSQL*> Database::State::log_in(const std::string& socket, bool by_option_files) {
+Operation<MYSQL*> Database::State::log_in(const std::string& socket, const Login& account) {
   connection.reset(mysql_init(nullptr));
   const unsigned protocol = MYSQL_PROTOCOL_SOCKET;
   prepare_connection(connection.get());
   mysql_optionsv(connection.get(), MYSQL_OPT_PROTOCOL, &protocol);
-  used_option_files = by_option_files;
-  if (by_option_files) mysql_optionsv(connection.get(), MYSQL_READ_DEFAULT_GROUP, "mysql");
-  const char* user = by_option_files ? nullptr : "root";
-  return {.begin = [this, user, socket](MYSQL** done) {
-            return mysql_real_connect_start(done, connection.get(), "localhost", user, nullptr, nullptr, 0, socket.c_str(), 0);
+  if (account.user == nullptr) mysql_optionsv(connection.get(), MYSQL_READ_DEFAULT_GROUP, "mysql");
+  return {.begin = [this, account, socket](MYSQL** done) {
+            return mysql_real_connect_start(done, connection.get(), "localhost", account.user, account.secret(), nullptr, 0,
+                                            socket.c_str(), 0);
           },
           .go_on = [this](MYSQL** done, int ready) { return mysql_real_connect_cont(done, connection.get(), ready); }};
 }
@@ -230,13 +227,14 @@ Talk<Answer> Database::State::begin_talk() {
   if (!connection) {
     const auto socket = server_socket(pid);
     if (!socket) co_return Answer{.sql = Sql::none};
-    for (const bool by_option_files : {false, true}) {
-      Operation<MYSQL*> login = log_in(*socket, by_option_files);
+    const std::vector<Login> accounts = logins_with(password);
+    for (const Login& account : accounts) {
+      Operation<MYSQL*> login = log_in(*socket, account);
       if (co_await login != nullptr) break;
       const unsigned code = mysql_errno(connection.get());
-      refusal = denied(code) ? mysql_error(connection.get()) : "";
+      refusal = is_denial(code) ? mysql_error(connection.get()) : "";
       connection.reset();
-      if (!denied(code)) co_return without_login(code);
+      if (!is_denial(code)) co_return without_login(code);
     }
     if (!connection) {
       refused = Clock::now();
@@ -265,7 +263,6 @@ Talk<Answer> Database::State::begin_talk() {
   }
   on_reserve = free_connections(rows) < 0;
   Answer answer = read(rows);
-  answer.by_option_files = used_option_files;
   seqno = answer.seqno;
   co_return answer;
 }
@@ -304,7 +301,8 @@ Answer Database::State::go_on(Clock::duration patience) {
 }
 
 Answer Database::ask(int pid) {
-  if (pid != state_->pid) {
+  const std::string password = watch_password(state_->directory);
+  if (std::exchange(state_->password, password) != password || pid != state_->pid) {
     state_->hang_up();
     state_->limit = kPatience;
     retry();

@@ -1,5 +1,5 @@
-// What the database server of this node says of itself, over one connection that is kept. It logs in as root, or as the
-// account that root's option files name.
+// What the database server of this node says of itself, over one connection that is kept. It logs in as galera_watch,
+// or else as root or as the account that root's option files name.
 //
 // One thread owns it. Each call is over within a few seconds, whatever the server does.
 #pragma once
@@ -14,7 +14,8 @@ namespace plan::watch {
 
 class Database {
  public:
-  Database();
+  // `directory` has the password of the watcher's account.
+  explicit Database(std::string directory = {});
   ~Database();
   Database(const Database&) = delete;
   Database& operator=(const Database&) = delete;

@@ -31,6 +31,8 @@ std::optional<WriterRow> Election::step(const Input& input, Time now) {
     row_ = row;
     row_since_ = now;
   }
+  has_known_writer_ |= row.version != 0;
+  hands_over_ = false;
   auto wanted = decide(input, now);
   proposed_ = wanted;
   if (proposed_) ++proposed_->version;
@@ -38,7 +40,8 @@ std::optional<WriterRow> Election::step(const Input& input, Time now) {
 }
 
 void Election::step_without_row(Fitness fitness) {
-  if (role_ != Role::writer || !takes_clients(fitness)) role_ = Role::other;
+  if (fitness == Fitness::unfit) hands_over_ = false;
+  if (role_ != Role::writer || !(takes_clients(fitness) || hands_over_)) role_ = Role::other;
   row_.reset();
   proposed_.reset();
 }
@@ -52,8 +55,10 @@ std::optional<WriterRow> Election::decide(const Input& input, Time now) {
   if (row.writer.node == input.self.node) {
     challenges_ = 0;
     const bool stays = row.successor.empty() || row.successor == input.self.member;
-    return stays && takes_clients(input.fitness) ? serve(input, now) : leave(row, now);
+    return stays && takes_clients(input.fitness) ? serve(input, now) : leave(input, now);
   }
+  if (row.version == 0 && role_ == Role::writer) return WriterRow{0, input.self};  // somebody has dropped the table
+  if (role_ == Role::claiming) role_ = Role::other;
   if (role_ == Role::writer || role_ == Role::leaving) {
     role_ = Role::former;
     role_since_ = now;
@@ -64,29 +69,57 @@ std::optional<WriterRow> Election::decide(const Input& input, Time now) {
 
 std::optional<WriterRow> Election::serve(const Input& input, Time now) {
   // A desynced server may have an old row. It knows that the row is current when it has written it.
-  if (input.fitness == Fitness::fit || input.row == proposed_) role_ = Role::writer;
+  const bool current = input.fitness == Fitness::fit || input.row == proposed_;
+  if (current && role_ != Role::writer && role_ != Role::claiming) {
+    role_ = std::exchange(displaces_, false) || input.proxies.route_elsewhere ? Role::claiming : Role::writer;
+    role_since_ = now;
+  }
+  if (role_ == Role::claiming) {
+    if (now < role_since_ + kClaimTime) return std::nullopt;
+    role_ = Role::writer;
+  }
   if (role_ == Role::leaving) role_ = Role::former;
   // After a restart of the watcher, the first check may be seconds away.
-  const bool unchecked = input.checked < Checked::lately && now >= first_step_ + kUntilFirstCheck;
+  const bool unchecked =
+      input.checked < Checked::lately && (input.proxies.cut_off || now >= first_step_ + kUntilFirstCheck);
   const WriterRow settled{
       .version = input.row.version, .writer = input.self, .offered = unchecked || input.fitness == Fitness::reserve};
   return role_ == Role::writer && input.row == settled ? std::nullopt : std::optional(settled);
 }
 
-std::optional<WriterRow> Election::leave(const WriterRow& row, Time now) {
-  if (role_ == Role::writer || role_ == Role::other) {
+std::optional<WriterRow> Election::leave(const Input& input, Time now) {
+  const WriterRow& row = input.row;
+  const auto keep_row = [&] { return row.challenged ? std::optional(with_challenge(row, false)) : std::nullopt; };
+  const bool forced = row.forced || input.proxies.cut_off;
+  hands_over_ = true;
+  if (role_ != Role::leaving && role_ != Role::former) {
+    role_ = Role::writer;
+    if (input.proxies.any() && !forced && (!probes_.is_calm() || now < next_attempt_)) return keep_row();
     role_ = Role::leaving;
     role_since_ = last_write_ = now;
   }
   if (role_ == Role::leaving) {
-    if (probes_.has_local_writes()) last_write_ = now;
-    if (now < last_write_ + kQuiet && now < role_since_ + handover_timeout_) {
-      return row.challenged ? std::optional(with_challenge(row, false)) : std::nullopt;
-    }
+    if (!clients_have_left(input, forced, now)) return keep_row();
     role_ = Role::former;  // also if the write fails: a challenge then moves the writer
     role_since_ = now;
   }
   return WriterRow{.version = row.version, .successor = row.successor};
+}
+
+// Makes it the writer again if a session outlasts the timeout and must not be cut.
+bool Election::clients_have_left(const Input& input, bool forced, Time now) {
+  if (!input.only_proxies && probes_.has_local_writes()) last_write_ = now;
+  const bool quiet = input.only_proxies || now >= std::min(last_write_ + kQuiet, role_since_ + handover_timeout_);
+  // A client that is disconnected too early would be sent here again.
+  if (!input.proxies.any() || (!input.proxies.route_here && probes_.close_sessions(false))) return quiet;
+  if (now < role_since_ + std::max(handover_timeout_, kMinClosingTime)) return false;
+  if (forced) {
+    probes_.close_sessions(true);
+  } else {
+    role_ = Role::writer;
+    next_attempt_ = now + kUntilNextAttempt;
+  }
+  return forced;
 }
 
 std::optional<WriterRow> Election::follow(const Input& input, Time now) {
@@ -95,7 +128,9 @@ std::optional<WriterRow> Election::follow(const Input& input, Time now) {
   const WriterRow claim{row.version, input.self};
   const bool ideal = input.fitness == Fitness::fit && input.checked == Checked::steadily;
   if (row.writer.node.empty() || input.writer_has_left) {
-    const bool preferred = row.successor.empty() ? ideal || row.version == 0 : row.successor == input.self.member;
+    displaces_ = false;
+    const bool first = row.version == 0 ? !has_known_writer_ : ideal;
+    const bool preferred = row.successor.empty() ? first : row.successor == input.self.member;
     // A server that leaves does not change the row, but its health port stops confirming it.
     const bool due = preferred || now >= std::max(row_since_, last_confirmed_) + kHeadStart;
     return due ? std::optional(claim) : std::nullopt;
@@ -103,17 +138,23 @@ std::optional<WriterRow> Election::follow(const Input& input, Time now) {
   if (row.challenged) {
     if (now < row_since_ + kAnswerTime) return std::nullopt;
     // A lock may have kept the writer from answering.
-    return probes_.confirms_writer(row.writer.url) ? with_challenge(row, false) : claim;
+    displaces_ = input.proxies.any();
+    return is_confirmed(input) ? with_challenge(row, false) : claim;
   }
   if (row.offered && row.successor.empty() && ideal) {
     row.successor = input.self.member;
     return row;
   }
-  return should_challenge(row, now) ? std::optional(with_challenge(row, true)) : std::nullopt;
+  return should_challenge(input, now) ? std::optional(with_challenge(row, true)) : std::nullopt;
 }
 
-bool Election::should_challenge(const WriterRow& row, Time now) {
-  if (probes_.confirms_writer(row.writer.url)) {
+bool Election::is_confirmed(const Input& input) const {
+  if (input.only_proxies && input.proxies.all_have_route && !input.row.forced) return true;
+  return probes_.confirms_writer(input.row.writer.url);
+}
+
+bool Election::should_challenge(const Input& input, Time now) {
+  if (is_confirmed(input)) {
     last_confirmed_ = now;
     challenges_ = 0;
   }

@@ -3,14 +3,18 @@
 // The choice is one replicated row, and each change is a compare-and-swap on its version. The row changes only when the
 // writer does, so an idle cluster stays idle. A writer loses its place in three ways:
 //
-//   it hands over     It sends new clients away, waits until the others have stopped writing, and vacates the row.
+//   it hands over     It waits for long work, sends new clients away, closes the sessions of proxies between two
+//                     transactions, and vacates the row. If they do not end in time, it serves again and tries later.
+//                     For the clients of other load balancers, it only waits until they have stopped writing.
 //                     One that is a donor, or that load balancers no longer check, first only offers the row, and
 //                     hands over when a better member names itself as the successor.
 //   it has left       Galera's Primary component no longer has its server.
 //   it is challenged  Another member finds that its health port does not confirm it, and marks the row. A working
-//                     writer removes the mark in time, so a firewall between members does not move it.
+//                     writer removes the mark in time, so a firewall between members does not move it. Nobody
+//                     challenges while all proxies have a member, so a writer outlasts its watcher.
 //
-// This avoids conflicts and is no fence: Galera stays correct with two writers.
+// A claim is a commit, so the new writer has applied all that was committed before it. Galera stays correct with two
+// writers.
 #pragma once
 
 #include <chrono>
@@ -21,6 +25,7 @@
 
 #include "watch/availability.h"
 #include "watch/check_pace.h"
+#include "watch/proxies.h"
 
 namespace plan::watch {
 
@@ -38,12 +43,14 @@ struct WriterRow {
   std::string successor = {};  // the member that a switchover has named
   bool challenged = false;
   bool offered = false;
+  bool forced = false;  // the handover may cut sessions
 
   bool operator==(const WriterRow&) const = default;
 };
 
 enum class Role : std::uint8_t {
   other,
+  claiming,  // it holds the row, and gives proxies time to close their sessions on other members
   writer,
   leaving,  // it still holds the row, and takes no new clients
   former,   // it has handed over, and its remaining clients may finish
@@ -61,6 +68,9 @@ class Election {
   static constexpr std::chrono::milliseconds kQuiet{750};         // more than the time between two health checks
   static constexpr std::chrono::seconds kGrace{60};               // for the clients of a former writer
   static constexpr std::chrono::seconds kUntilFirstCheck{12};
+  static constexpr std::chrono::seconds kClaimTime{1};
+  static constexpr std::chrono::seconds kMinClosingTime{3};
+  static constexpr std::chrono::seconds kUntilNextAttempt{10};  // after a handover that has timed out
 
   struct Input {
     WriterRow row;
@@ -68,12 +78,16 @@ class Election {
     WriterIdentity self;
     Fitness fitness = Fitness::unfit;
     Checked checked = Checked::never;
+    ProxyView proxies = {};
+    bool only_proxies = false;  // no other kind of load balancer checks this member
   };
 
   // These take time, so they are called only when their answer matters.
   struct Probes {
     std::function<bool(const std::string& url)> confirms_writer;
     std::function<bool()> has_local_writes;  // open ones, or any since the last call
+    std::function<bool()> is_calm;           // see WriterSessions
+    std::function<bool(bool cut)> close_sessions;
   };
 
   Election(std::chrono::seconds handover_timeout, Probes probes);
@@ -84,6 +98,8 @@ class Election {
   void step_without_row(Fitness fitness);
 
   [[nodiscard]] Role role() const { return role_; }
+  // Also while it only waits for long work.
+  [[nodiscard]] bool hands_over() const { return hands_over_; }
   // The writer answers challenges, but not on its health port.
   [[nodiscard]] bool writer_is_unreachable() const { return challenges_ > 1; }
 
@@ -91,14 +107,19 @@ class Election {
   std::optional<WriterRow> decide(const Input& input, Time now);
   std::optional<WriterRow> follow(const Input& input, Time now);
   std::optional<WriterRow> serve(const Input& input, Time now);
-  std::optional<WriterRow> leave(const WriterRow& row, Time now);
-  bool should_challenge(const WriterRow& row, Time now);
+  std::optional<WriterRow> leave(const Input& input, Time now);
+  bool clients_have_left(const Input& input, bool forced, Time now);
+  bool should_challenge(const Input& input, Time now);
+  [[nodiscard]] bool is_confirmed(const Input& input) const;
 
   std::chrono::seconds handover_timeout_;
   Probes probes_;
   Role role_ = Role::other;
   Time first_step_ = Time::max();
-  Time role_since_{}, last_write_{};
+  Time role_since_{}, last_write_{}, next_attempt_{};
+  bool hands_over_ = false;
+  bool has_known_writer_ = false;
+  bool displaces_ = false;  // its last claim was against a writer that may still have clients
   std::optional<WriterRow> row_;
   std::optional<WriterRow> proposed_;  // the row as the last step's write would leave it
   Time row_since_{}, last_confirmed_{};

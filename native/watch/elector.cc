@@ -8,6 +8,7 @@ namespace plan::watch {
 namespace {
 
 constexpr std::chrono::milliseconds kPeriod{250};
+constexpr std::chrono::milliseconds kUrgentPeriod{50};  // while clients wait
 constexpr std::chrono::milliseconds kMemberTimeout{500};
 constexpr std::chrono::seconds kUntilFailure{10};  // writes wait for seconds whenever a member fails
 constexpr int kMaxWrites = 3;                      // in one step; the first creates the table and then claims the row
@@ -18,15 +19,19 @@ bool confirms_writer(const std::string& url) {
 
 // The member's state may be newer than its last step.
 Role current(std::optional<Role> role, Fitness fitness) {
-  if (!role || fitness == Fitness::unfit) return Role::other;
-  return role == Role::writer && fitness == Fitness::leaving ? Role::leaving : *role;
+  return role && fitness != Fitness::unfit ? *role : Role::other;
 }
 
 }  // namespace
 
-Elector::Elector(std::uint16_t health_port, std::chrono::seconds handover_timeout)
-    : table_(health_port),
-      election_(handover_timeout, {confirms_writer, [this] { return table_.has_local_writes(); }}) {}
+Elector::Elector(std::uint16_t health_port, std::chrono::seconds handover_timeout, const std::string& cards,
+                 const std::string& runs)
+    : table_(health_port, cards),
+      term_(runs + "/writer-term", [this](const std::string& statements) { return table_.run(statements); }),
+      election_(
+          handover_timeout,
+          {confirms_writer, [this] { return table_.has_local_writes(); }, [this] { return term_.sessions().is_calm(); },
+           [this](bool cut) { return cut ? term_.sessions().close_all() : term_.sessions().close_idle(); }}) {}
 
 Elector::~Elector() { stop(); }
 
@@ -47,22 +52,67 @@ void Elector::activate() {
   if (!std::exchange(active_, true)) wakeup_.notify_one();
 }
 
-Availability Elector::answer_load_balancer(Fitness fitness, const Availability& general) {
+bool Elector::is_active() const {
   const std::lock_guard lock(mutex_);
-  pace_.record(Clock::now());
+  return active_;
+}
+
+void Elector::record_check(const std::string& peer, const std::optional<ProxyCheck>& proxy) {
+  const std::lock_guard lock(mutex_);
+  const auto now = Clock::now();
+  pace_.record(now);
+  if (proxy) {
+    proxies_.record(peer, *proxy, now);
+  } else {
+    other_pace_.record(now);
+  }
   activate();
-  const Role role = current(role_, fitness);
-  if (role == Role::writer) return {true, "Galera cluster node is the writer."};
-  if (role != Role::other || general.cause == "draining") return {false, "Galera cluster node is handing over."};
-  if (!general.available) return general;
-  return {false, role_ ? "Galera cluster node is not the writer." : "The writer is not known yet. Ask again."};
+}
+
+Election::Input Elector::checks() const {
+  const auto now = Clock::now();
+  Election::Input input{.row = {}, .self = {}, .checked = pace_.at(now), .proxies = proxies_.view(now)};
+  input.only_proxies = input.proxies.any() && other_pace_.at(now) != Checked::steadily;
+  if (input.proxies.cut_off) input.checked = Checked::never;
+  return input;
+}
+
+std::string Elector::proxy_state(const Member& member, const Availability& general) const {
+  if (member.fitness == Fitness::unknown) return "unknown";
+  const std::string readers = "/" + std::string(member.seen ? reader_access(*member.seen, general) : "closed");
+  if (member.fitness == Fitness::unfit) return "unfit" + readers;
+  if (!role_ || !error_.empty() || Clock::now() > stepped_ + kUntilFailure) return "unknown";
+  if (role_ == Role::writer) return "writer" + readers;
+  if (role_ == Role::claiming) return "claiming" + readers;
+  if (role_ == Role::leaving) return "leaving/keep";
+  return (member.fitness == Fitness::leaving ? "unfit" : "standby") + readers;
+}
+
+Availability Elector::answer_load_balancer(const Member& member, const Availability& general) const {
+  const std::lock_guard lock(mutex_);
+  const Role role = current(role_, member.fitness);
+  Availability answer = general;
+  if (role == Role::writer) {
+    answer = {true, "Galera cluster node is the writer."};
+  } else if (role != Role::other || general.cause == "draining") {
+    answer = {false, "Galera cluster node is handing over."};
+  } else if (general.available) {
+    answer = {false, role_ ? "Galera cluster node is not the writer." : "The writer is not known yet. Ask again."};
+  }
+  answer.state = proxy_state(member, general);
+  return answer;
+}
+
+Availability Elector::answer_name() const {
+  const std::lock_guard lock(mutex_);
+  return {!writer_name_.empty(), writer_name_};
 }
 
 Availability Elector::answer_member(Fitness fitness) {
   const std::lock_guard lock(mutex_);
   activate();
   const Role role = current(role_, fitness);
-  const bool holds = role == Role::writer || role == Role::leaving;
+  const bool holds = role == Role::claiming || role == Role::writer || role == Role::leaving;
   return {holds, holds ? "Confirmed." : "Not confirmed."};
 }
 
@@ -71,31 +121,44 @@ WriterReport Elector::report(Fitness fitness) const {
   if (!role_) return {};
   const Role role = current(role_, fitness);
   const bool checked = pace_.at(Clock::now()) != Checked::never;
-  const char* other = fitness == Fitness::fit && checked && error_.empty() ? "candidate" : "ineligible";
+  const char* other =
+      fitness == Fitness::fit && checks().checked != Checked::never && error_.empty() ? "candidate" : "ineligible";
   const char* holder = role == Role::writer ? "writer" : "leaving";
-  return {role == Role::writer || role == Role::leaving ? holder : other, checked, writer_is_unreachable_, error_};
+  return {role == Role::writer || role == Role::leaving ? holder : other,
+          checked,
+          writer_is_unreachable_,
+          error_,
+          proxies_.report(Clock::now()),
+          awaited_};
 }
 
 void Elector::run(const std::function<Member()>& member) {
   std::unique_lock lock(mutex_);
   wakeup_.wait(lock, [this] { return active_ || stopping_; });
   while (!stopping_) {
-    const auto next = Clock::now() + kPeriod;
-    const Checked checked = pace_.at(Clock::now());
+    const auto began = Clock::now();
+    const Election::Input input = checks();
     lock.unlock();
-    const Status outcome = step(member(), checked);
+    const Status outcome = step(member(), input);
     lock.lock();
     publish(outcome);
-    wakeup_.wait_until(lock, next, [this] { return stopping_; });
+    const bool no_route = input.proxies.any() && !input.proxies.route_here && !input.proxies.route_elsewhere;
+    const bool urgent = outcome && (role_ == Role::leaving || (no_route && role_ != Role::writer));
+    wakeup_.wait_until(lock, began + (urgent ? kUrgentPeriod : kPeriod), [this] { return stopping_; });
   }
 }
 
 // After a write it reads again, so that the health port shows the result at once.
-Status Elector::step(const Member& member, Checked checked) {
-  if (!member.seen || member.fitness == Fitness::unfit) {
-    election_.step_without_row(Fitness::unfit);
+Status Elector::step(const Member& member, Election::Input input) {
+  holder_.clear();
+  term_.prepare(member.seen ? member.seen->pid : 0, input.proxies);
+  // An unfit writer still closes its sessions when it has a successor.
+  const bool has_sessions = term_.is_open() && member.seen && member.seen->answer.cluster_status == "Primary";
+  if (member.fitness == Fitness::unknown || (member.fitness == Fitness::unfit && !has_sessions)) {
+    election_.step_without_row(member.fitness);
     return Done{};
   }
+  input.fitness = member.fitness;
   for (int writes = 0; writes < kMaxWrites; ++writes) {
     const auto self = table_.open(*member.seen);
     const auto row = self ? table_.read() : Result<WriterRow>(self.error());
@@ -103,8 +166,12 @@ Status Elector::step(const Member& member, Checked checked) {
       election_.step_without_row(row.error().code == WriterTable::kNotServing ? Fitness::unfit : member.fitness);
       return row.error();
     }
-    const Election::Input input{*row, table_.has_left(row->writer.node), *self, member.fitness, checked};
+    holder_ = row->writer.member;
+    input.row = *row;
+    input.writer_has_left = table_.has_left(row->writer.node);
+    input.self = *self;
     const auto wanted = election_.step(input, Clock::now());
+    term_.follow(election_, input, wanted);
     if (!wanted) break;
     if (auto written = table_.replace(*wanted); !written) return written;
   }
@@ -116,6 +183,9 @@ void Elector::publish(const Status& outcome) {
   if (was_writer != (role_ == Role::writer)) {
     say(Level::info, was_writer ? "this member is no longer the writer" : "this member is the writer");
   }
+  stepped_ = Clock::now();
+  writer_name_ = holder_;
+  awaited_ = term_.awaited();
   writer_is_unreachable_ = election_.writer_is_unreachable();
   if (outcome) {
     failing_since_.reset();

@@ -10,13 +10,13 @@
 #include <thread>
 #include <vector>
 
-#include <arpa/inet.h>
 #include <netinet/in.h>
 #include <poll.h>
 #include <sys/socket.h>
 
 #include "watch/alarm.h"
 #include "watch/descriptor.h"
+#include "watch/ip_address.h"
 
 namespace plan::watch {
 namespace {
@@ -32,6 +32,7 @@ constexpr int kBacklog = 1024;
 std::string answer_to(std::string_view request, const Availability& found) {
   const std::string body = found.text + "\r\n";
   std::string text = found.available ? "HTTP/1.1 200 OK\r\n" : "HTTP/1.1 503 Service Unavailable\r\n";
+  if (!found.state.empty()) text += "Galera-State: " + found.state + "\r\n";
   text += "Content-Type: text/plain\r\nConnection: close\r\nCache-Control: no-store\r\nContent-Length: " +
           std::to_string(body.size()) + "\r\n\r\n";
   return request.starts_with("HEAD ") ? text : text + body;
@@ -47,6 +48,12 @@ std::string_view path_of(std::string_view request) {
   path = path.substr(0, path.find(' '));
   if (const auto scheme = path.find("://"); scheme != std::string_view::npos) path = from(path, path.find('/', scheme + 3));
   return path.substr(0, path.find_last_not_of('/') + 1);
+}
+
+std::string_view query_of(std::string_view request) {
+  const auto begin = request.find_first_of("?\n");
+  if (!complete(request) || request[begin] != '?') return {};
+  return request.substr(begin + 1, request.find_first_of(" \r\n", begin) - begin - 1);
 }
 
 struct Client {
@@ -83,7 +90,7 @@ bool Client::read(const HealthServer::Ask& ask) {
 }
 
 bool Client::respond(const HealthServer::Ask& ask) {
-  answer = answer_to(request, ask(peer, path_of(request)));
+  answer = answer_to(request, ask({peer, path_of(request), query_of(request), complete(request)}));
   answered = true;
   return write();
 }
@@ -94,17 +101,6 @@ bool Client::write() {
   answer.erase(0, static_cast<std::size_t>(count));
   if (answer.empty()) ::shutdown(socket.get(), SHUT_WR);
   return true;
-}
-
-// Without the port, and an IPv4 address as such also on an IPv6 socket
-std::string address_text(const sockaddr_storage& address) {
-  constexpr std::string_view kMapped = "::ffff:";
-  const void* host = &reinterpret_cast<const sockaddr_in&>(address).sin_addr;
-  if (address.ss_family == AF_INET6) host = &reinterpret_cast<const sockaddr_in6&>(address).sin6_addr;
-  std::array<char, INET6_ADDRSTRLEN> buffer{};
-  ::inet_ntop(address.ss_family, host, buffer.data(), buffer.size());
-  const std::string_view text = buffer.data();
-  return std::string(text.starts_with(kMapped) ? text.substr(kMapped.size()) : text);
 }
 
 Error refused(const std::string& what) {
@@ -197,7 +193,7 @@ void HealthServer::State::accept() {
     Descriptor socket(::accept4(listener.get(), reinterpret_cast<sockaddr*>(&address), &size, SOCK_NONBLOCK | SOCK_CLOEXEC));
     if (!socket.valid()) return;
     if (clients.size() >= kMaxClients) clients.pop_front();
-    clients.push_back({.socket = std::move(socket), .peer = address_text(address), .connected = Clock::now()});
+    clients.push_back({.socket = std::move(socket), .peer = address_text(reinterpret_cast<const sockaddr&>(address)), .connected = Clock::now()});
   }
 }
 

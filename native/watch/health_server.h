@@ -15,8 +15,13 @@ namespace plan::watch {
 
 class HealthServer {
  public:
-  // `peer`: the IP address of the client. `path`: without a query or a final slash.
-  using Ask = std::function<Availability(const std::string& peer, std::string_view path)>;
+  struct Request {
+    std::string peer;          // the IP address of the client
+    std::string_view path;     // without a query or a final slash
+    std::string_view query;
+    bool complete = true;      // its first line has come in time
+  };
+  using Ask = std::function<Availability(const Request&)>;
 
   // Listens on all addresses; port 0 takes a free one. `ask` is called by the thread for each request, and must not wait.
   static Result<std::unique_ptr<HealthServer>> listen(std::uint16_t port, Ask ask);

@@ -29,7 +29,7 @@ constexpr std::string_view kUsage =
     "  --no-agent-runs                 only inform the orchestrator, start no agent runs\n"
     "  --health-port PORT              answer health checks of load balancers: 200 when Synced and open to clients, else 503\n"
     "                                  the path /writer has 200 on one member of the cluster\n"
-    "  --handover-timeout SECONDS      how long a writer that hands over waits for its clients (default: 3)\n"
+    "  --handover-timeout SECONDS      how long a handover may keep new clients waiting (default: 3)\n"
     "  --available-when-donor          200 also while the member is a donor, or desynced\n"
     "  --unavailable-when-read-only    503 while the server is read-only\n"
     "  --probe PID                     check once whether this server serves a client: prints served, refused or unknown\n"

@@ -62,7 +62,7 @@ struct Observer::State {
   std::optional<Unit> unit = {};    // nothing: to be asked for
   Clock::time_point unit_asked{};
   Unit last = {};                   // what was known of it at the last look
-  Database database = {};
+  Database database;
   Sql sql = Sql::none;
   bool own_run = true;              // one may be left from before
   AgentState last_agent = AgentState::idle;
@@ -80,7 +80,8 @@ Observer::Observer(const Card& card, std::string released, std::string component
     : state_(new State{.service = card.service, .agent = card.agent, .released = std::move(released),
                        .recorder = ComponentRecorder(std::move(components)),
                        .status_files = StatusFiles(std::move(status)),
-                       .prober = probe.empty() ? nullptr : std::make_unique<Prober>(probe)}) {}
+                       .prober = probe.empty() ? nullptr : std::make_unique<Prober>(probe),
+                       .database = Database(probe)}) {}
 Observer::~Observer() = default;
 
 Status Observer::State::connect() {

@@ -26,7 +26,7 @@ enum class Server : std::uint8_t {
 };
 enum class Sql : std::uint8_t {
   ok,
-  denied,    // no account of root's is let in
+  denied,    // neither the watcher's account nor root is let in
   silent,    // no answer in time, or no room for one more connection
   none,      // no server runs, or it listens on no socket yet
 };
@@ -92,7 +92,6 @@ struct Answer {
   std::map<std::string, std::string> settings = {}; // global variables that the plan judges
   std::vector<std::string> directories = {};        // where a commit writes
   std::optional<std::int64_t> weight = {};          // the provider's option pc.weight
-  bool by_option_files = false;                     // root's login needed them
   std::optional<std::string> node = {};             // wsrep_gcomm_uuid
 
   bool operator==(const Answer&) const = default;
@@ -125,12 +124,31 @@ struct Probed {
   bool operator==(const Probed&) const = default;
 };
 
+struct ProxyReport {
+  std::string state;          // where it sends clients: "writer", "fallback" or "no_writer"; or it is "silent"
+  bool reaches = true;        // this member's client port
+
+  bool operator==(const ProxyReport&) const = default;
+};
+using ProxyReports = std::map<std::string, ProxyReport>;
+
+// A client's session for which a handover waits
+struct AwaitedSession {
+  std::int64_t id = 0;
+  std::string account;
+  std::string work;           // "statement", "transaction" or "lock"
+
+  bool operator==(const AwaitedSession&) const = default;
+};
+
 // This member's part in the election of the writer
 struct WriterReport {
   std::string role = {};      // "writer", "leaving", "candidate" or "ineligible"; empty while nobody asks for a writer
   bool checked = false;       // a load balancer asks this member
   bool unreachable = false;   // this member cannot reach the writer's health port
   std::string error = {};
+  ProxyReports proxies = {};
+  std::vector<AwaitedSession> awaited = {};
 
   bool operator==(const WriterReport&) const = default;
 };

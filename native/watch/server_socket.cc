@@ -2,7 +2,6 @@
 
 #include <filesystem>
 #include <fstream>
-#include <set>
 #include <sstream>
 
 namespace plan::watch {
@@ -13,24 +12,24 @@ namespace fs = std::filesystem;
 constexpr std::string_view kSocket = "socket:[";
 constexpr unsigned kListens = 0x10000;   // __SO_ACCEPTCON in the kernel's flags
 
-// The inodes of all sockets that the process has open.
-std::set<std::string> sockets_of(const fs::path& process) {
-  std::set<std::string> inodes;
+}  // namespace
+
+std::map<std::string, int> sockets_of(int pid) {
+  const fs::path process = "/proc/" + std::to_string(pid);
+  std::map<std::string, int> inodes;
   std::error_code failed;
   for (fs::directory_iterator one(process / "fd", failed), end; !failed && one != end; one.increment(failed)) {
     std::error_code closed;
     const std::string target = fs::read_symlink(one->path(), closed).string();
     if (closed || !target.starts_with(kSocket)) continue;
-    inodes.insert(target.substr(kSocket.size(), target.size() - kSocket.size() - 1));
+    inodes.emplace(target.substr(kSocket.size(), target.size() - kSocket.size() - 1), std::stoi(one->path().filename()));
   }
   return inodes;
 }
 
-}  // namespace
-
 std::optional<std::string> server_socket(int pid) {
   const fs::path process = "/proc/" + std::to_string(pid);
-  const auto own = sockets_of(process);
+  const auto own = sockets_of(pid);
   std::ifstream all(process / "net/unix");
   std::string line;
   std::getline(all, line);   // the heads of the columns

@@ -4,7 +4,6 @@
 #include <atomic>
 #include <chrono>
 #include <csignal>
-#include <filesystem>
 #include <fstream>
 #include <functional>
 #include <system_error>
@@ -12,6 +11,7 @@
 #include <poll.h>
 #include <sys/inotify.h>
 #include <sys/signalfd.h>
+#include <sys/stat.h>
 #include <systemd/sd-daemon.h>
 
 #include "watch/board.h"
@@ -26,7 +26,6 @@ namespace {
 
 using std::chrono::milliseconds;
 
-constexpr milliseconds kFresh{3'000};            // a look on which a health check may rely
 constexpr milliseconds kStuck{30'000};           // who does not look for so long is restarted by systemd
 constexpr milliseconds kRound{10'000};           // of word to systemd; also a port that was taken is tried again
 constexpr milliseconds kLockCheck{100};          // while Puppet's daemon waits
@@ -71,12 +70,13 @@ class Service {
   [[nodiscard]] bool is_disabled() const;
   [[nodiscard]] std::string drained_invocation() const;
   [[nodiscard]] Elector::Member candidate(const std::vector<std::optional<Seen>>& seen) const;
-  Availability answer_check(const std::string& peer, std::string_view path);
+  Availability answer_check(const HealthServer::Request& request);
   void tell_systemd() const;
 
   const Options& options_;
   std::atomic<bool> port_closed_ = false;
-  Elector elector_{options_.health_port.value_or(0), options_.handover_timeout};
+  mutable std::atomic<bool> foreign_marker_ = false;
+  Elector elector_{options_.health_port.value_or(0), options_.handover_timeout, options_.cards, options_.watcher.runs};
   Board board_;
   CheckLog checks_{options_.watcher.runs + "/health-checks.json"};   // used only by the thread of the next one
   std::unique_ptr<HealthServer> health_;
@@ -88,7 +88,7 @@ Status Service::run() {
   const auto events = watch_directory(options_.cards);   // before they are read, so that none is missed
   if (!events) return events.error();
   if (auto read = board_.read(); !read) return read;
-  if (options_.health_port) elector_.start([this] { return candidate(board_.seen(kFresh)); });
+  if (options_.health_port) elector_.start([this] { return candidate(board_.seen(kStuck)); });
   open_health();
   delay_daemon(stop);
   sd_notify(0, "READY=1");
@@ -134,9 +134,13 @@ WatcherSettings Service::watcher_settings() const {
   return settings;
 }
 
+// Everybody can create a file in /var/tmp.
 bool Service::is_disabled() const {
-  std::error_code unknown;
-  return std::filesystem::exists(options_.maintenance, unknown);
+  struct stat file {};
+  const bool exists = ::lstat(options_.maintenance.c_str(), &file) == 0;
+  const bool foreign = exists && file.st_uid != 0;
+  if (!foreign_marker_.exchange(foreign) && foreign) say(Level::warning, options_.maintenance + " is ignored, because root does not own it");
+  return exists && !foreign;
 }
 
 std::string Service::drained_invocation() const {
@@ -153,20 +157,28 @@ Availability Service::available(const std::vector<std::optional<Seen>>& seen) co
 // A node has one database server. Its other members are arbitrators.
 Elector::Member Service::candidate(const std::vector<std::optional<Seen>>& seen) const {
   for (const auto& one : seen) {
-    if (!one || one->answer.sql == Sql::none) continue;
+    if (!one) return {one, Fitness::unknown};
+    if (one->answer.sql == Sql::none) continue;
     const bool drained = !one->invocation.empty() && one->invocation == drained_invocation();
     return {one, writer_fitness(*one, options_.rules, drained || is_disabled())};
   }
-  return {};
+  return {std::nullopt, seen.empty() ? Fitness::unknown : Fitness::unfit};   // its card may just be replaced
 }
 
 // One load balancer may check several paths. The log has the general answer for each, which is what a drain changes.
-Availability Service::answer_check(const std::string& peer, std::string_view path) {
-  const auto seen = board_.seen(kFresh);
-  if (path == Elector::kMembersPath) return elector_.answer_member(candidate(seen).fitness);
-  const Availability general = available(seen);
-  checks_.record(peer, general.available, CheckLog::Clock::now());
-  return path == Elector::kPath ? elector_.answer_load_balancer(candidate(seen).fitness, general) : general;
+Availability Service::answer_check(const HealthServer::Request& request) {
+  const auto seen = board_.seen(kStuck);
+  if (request.path == Elector::kMembersPath) return elector_.answer_member(candidate(seen).fitness);
+  if (request.path == Elector::kNamePath) return elector_.answer_name();
+  Availability general = available(seen);
+  checks_.record(request.peer, general.available, CheckLog::Clock::now());
+  if (request.path == Elector::kPath) {
+    elector_.record_check(request.peer, parse_proxy_check(request.query));
+    return elector_.answer_load_balancer(candidate(seen), general);
+  }
+  // A late request may be for /writer, whose check accepts "node is synced" from members of 0.3.0.
+  if (!request.complete && general.available && elector_.is_active()) general.text = "No request came. This member is synced.";
+  return general;
 }
 
 void Service::tell_systemd() const {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 
 #include <mysql.h>
 #include <poll.h>
@@ -25,6 +26,17 @@ void append_rows(MYSQL_RES* result, std::vector<std::vector<std::string>>& rows)
 }
 
 }  // namespace
+
+std::int64_t integer_of(const std::string& field) {
+  std::int64_t value = 0;
+  std::from_chars(field.data(), field.data() + field.size(), value);
+  return value;
+}
+
+bool is_denial(unsigned error) {
+  constexpr std::array<unsigned, 12> kDenied{1045, 1130, 1131, 1251, 1275, 1524, 1698, 1820, 1862, 2059, 4150, 4151};
+  return std::ranges::find(kDenied, error) != kDenied.end();
+}
 
 void prepare_connection(MYSQL* connection) {
   mysql_optionsv(connection, MYSQL_OPT_NONBLOCK, nullptr);
@@ -92,6 +104,16 @@ SqlResult Session::connect(const Endpoint& endpoint, const char* user, const cha
     return {SqlResult::kCannotConnect, "no connection in time"};
   }
   return outcome(connected != nullptr);
+}
+
+SqlResult Session::connect(const std::string& socket, std::vector<Login>& logins) {
+  SqlResult result;
+  for (Login& login : logins) {
+    result = connect({socket}, login.user, login.secret());
+    if (result.ok()) std::swap(login, logins.front());
+    if (!is_denial(result.error)) break;
+  }
+  return result;
 }
 
 SqlResult Session::change_user(const char* user, const char* password) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <vector>
@@ -27,6 +28,18 @@ struct SqlResult {
   [[nodiscard]] bool ok() const { return error == 0; }
 };
 
+// The integer with which a field begins, or 0.
+[[nodiscard]] std::int64_t integer_of(const std::string& field);
+// With this error the server answers and rejects the account, as in lib/puppet_x/galera/mariadb/client.rb.
+[[nodiscard]] bool is_denial(unsigned error);
+
+struct Login {
+  const char* user = nullptr;  // nullptr: the account that root's option files name
+  std::string password = {};
+
+  [[nodiscard]] const char* secret() const { return password.empty() ? nullptr : password.c_str(); }
+};
+
 // Makes a handle non-blocking, and lets it find the plugins with which accounts log in.
 void prepare_connection(st_mysql* connection);
 // The events of the client library that came in time; 0: none.
@@ -37,10 +50,8 @@ class Session {
   explicit Session(std::chrono::steady_clock::time_point deadline) : deadline_(deadline) {}
 
   SqlResult connect(const Endpoint& endpoint, const char* user, const char* password);
-  // `by_option_files`: as the account that root's option files name.
-  SqlResult connect_as_root(const std::string& socket, bool by_option_files) {
-    return connect({socket}, by_option_files ? nullptr : "root", nullptr);
-  }
+  // Tries each until the server does not deny it, and moves that one to the front.
+  SqlResult connect(const std::string& socket, std::vector<Login>& logins);
   // The server does not run init_connect for the new account.
   SqlResult change_user(const char* user, const char* password);
   // Stops at the first statement that fails.

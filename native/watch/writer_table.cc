@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <string_view>
 #include <utility>
 
+#include "watch/binlog_filters.h"
 #include "watch/client_probe.h"
 #include "watch/server_socket.h"
 
@@ -13,15 +13,16 @@ namespace plan::watch {
 namespace {
 
 constexpr std::chrono::seconds kTimeout{2};
+constexpr std::chrono::seconds kLoginPause{10};
 constexpr std::chrono::seconds kMaxCreatePause{600};
 // With short lock timeouts, at most one abandoned write waits in a server whose commits are held up.
 constexpr const char* kOpen =
     "SET NAMES utf8mb4, SESSION wsrep_sync_wait = 0, wsrep_dirty_reads = 0, autocommit = 1, sql_mode = '',"
-    " lock_wait_timeout = 1, innodb_lock_wait_timeout = 1, max_statement_time = 0, sql_select_limit = 1000;"
+    " lock_wait_timeout = 1, innodb_lock_wait_timeout = 1, max_statement_time = 0, sql_select_limit = 1000000;"
     " SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED, READ WRITE;"
     " SELECT @@wsrep_node_name, @@wsrep_node_address";
 // It fails while replication is switched off. A write that stayed local would get this member voted out.
-constexpr const char* kReplicate = "SET SESSION wsrep_on = ON, wsrep_OSU_method = 'TOI'; ";
+constexpr const char* kReplicate = "SET SESSION wsrep_on = ON, sql_log_bin = 1, wsrep_OSU_method = 'TOI'; ";
 constexpr const char* kCreate =
     "CREATE TABLE IF NOT EXISTS mysql.galera_writer (id TINYINT PRIMARY KEY, version BIGINT NOT NULL,"
     " node CHAR(36) NOT NULL, member VARCHAR(255) NOT NULL, url VARCHAR(300) NOT NULL,"
@@ -32,7 +33,11 @@ constexpr const char* kRead =
 constexpr const char* kLocalWrites =
     "SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_STATUS"
     " WHERE VARIABLE_NAME IN ('wsrep_open_transactions', 'wsrep_replicated') ORDER BY VARIABLE_NAME";
+// In the column `offered`, so that watchers of 0.4.0 can share the table. lib/puppet_x/galera/drain/writer_row.rb sets
+// it.
+constexpr const char* kForced = "2";
 constexpr unsigned kNotReady = 1047;
+constexpr unsigned kNoPrivilege = 1142;
 constexpr unsigned kNoSuchTable = 1146;
 constexpr unsigned kFirstClientError = 2000;
 constexpr std::array<unsigned, 3> kLostRace{1020, 1062, 1213};  // record has changed, duplicate key, deadlock
@@ -48,14 +53,6 @@ std::string literal(std::string_view text) {
   return quoted + "'";
 }
 
-// Galera replicates only what passes the filters of the binary log. `status`: the row of SHOW MASTER STATUS.
-bool filters_own_schema(const std::vector<std::string>& status) {
-  const auto lists = [](const std::string& schemas) {
-    return ("," + schemas + ",").find(",mysql,") != std::string::npos;
-  };
-  return status.at(2).empty() ? lists(status.at(3)) : !lists(status.at(2));
-}
-
 std::string url_of(const std::string& node_address, std::uint16_t port) {
   const std::string host = without_port(node_address);
   return "http://" + (host.find(':') == std::string::npos ? host : "[" + host + "]") + ":" + std::to_string(port);
@@ -66,25 +63,29 @@ std::string url_of(const std::string& node_address, std::uint16_t port) {
 Result<WriterIdentity> WriterTable::open(const Seen& seen) {
   if (seen.answer.node) self_.node = *seen.answer.node;
   if (self_.node.empty()) return Error{"writer.sql", "the server does not show its wsrep_gcomm_uuid"};
-  const bool known = seen.pid == pid_;
-  const Error filter_error{"writer.sql", "binlog_do_db or binlog_ignore_db leaves out the schema mysql"};
-  if (known && filtered_) return filter_error;
+  if (seen.pid != 0 && std::exchange(pid_, seen.pid) != seen.pid) {
+    filtered_ = filters_schema(server_options(pid_), "mysql");
+    no_login_before_ = {};
+  }
+  if (filtered_) return Error{"writer.sql", "binlog_do_db or binlog_ignore_db leaves out the schema mysql"};
+  if (const std::string password = watch_password(directory_); std::exchange(password_, password) != password) {
+    session_.reset();
+    no_login_before_ = {};
+  }
   if (session_) return self_;
+  if (Clock::now() < no_login_before_) return Error{"writer.sql", "the server denies the watcher access"};
   // The last connection is reserved for administrators.
   if (seen.answer.connections_full) return Error{"writer.sql", "the server has no free connection"};
   const auto socket = server_socket(seen.pid);
   if (!socket) return Error{kNotServing, "the server has closed its socket"};
   Session session(Clock::now() + kTimeout);
-  auto result = session.connect_as_root(*socket, seen.answer.by_option_files);
+  auto logins = logins_with(password_);
+  auto result = session.connect(*socket, logins);
+  if (is_denial(result.error)) no_login_before_ = Clock::now() + kLoginPause;
   if (result.ok()) result = session.run(kOpen);
   if (result.rows.empty()) return error_of(result);
   self_.member = result.rows.front().at(0);
   self_.url = url_of(result.rows.front().at(1), health_port_);
-  if (!known) {
-    pid_ = seen.pid;
-    filtered_ = std::ranges::any_of(session.run("SHOW MASTER STATUS").rows, filters_own_schema);
-  }
-  if (filtered_) return filter_error;
   session_.emplace(std::move(session));
   return self_;
 }
@@ -93,7 +94,8 @@ SqlResult WriterTable::run(const std::string& statements) {
   if (!session_) return {SqlResult::kTimedOut, "the connection was lost"};
   session_->set_deadline(Clock::now() + kTimeout);
   SqlResult result = session_->run(statements);
-  if (result.error == SqlResult::kTimedOut || result.error >= kFirstClientError) session_.reset();
+  if (result.error == SqlResult::kTimedOut || result.error == kNoPrivilege || result.error >= kFirstClientError)
+    session_.reset();
   return result;
 }
 
@@ -102,9 +104,12 @@ Result<WriterRow> WriterTable::read() {
   if (!result.ok() && result.error != kNoSuchTable) return error_of(result);
   if (result.rows.empty()) return WriterRow{};
   const auto& fields = result.rows.front();
-  WriterRow row{0, {fields.at(1), fields.at(2), fields.at(3)}, fields.at(4), fields.at(5) != "0", fields.at(6) != "0"};
-  std::from_chars(fields.at(0).data(), fields.at(0).data() + fields.at(0).size(), row.version);
-  return row;
+  return WriterRow{.version = integer_of(fields.at(0)),
+                   .writer = {fields.at(1), fields.at(2), fields.at(3)},
+                   .successor = fields.at(4),
+                   .challenged = fields.at(5) != "0",
+                   .offered = fields.at(6) == "1",
+                   .forced = fields.at(6) == kForced};
 }
 
 // A list that lacks this very server is out of date.
@@ -123,7 +128,7 @@ Status WriterTable::replace(const WriterRow& row) {
                              " + 1, node = " + literal(row.writer.node) + ", member = " + literal(row.writer.member) +
                              ", url = " + literal(row.writer.url) + ", successor = " + literal(row.successor) +
                              ", challenged = " + (row.challenged ? "1" : "0") +
-                             ", offered = " + (row.offered ? "1" : "0");
+                             ", offered = " + (row.forced ? kForced : std::to_string(int{row.offered}));
   auto result = run(kReplicate + (row.version == 0 ? "INSERT" + values + ", id = 1"
                                                    : "UPDATE" + values + " WHERE id = 1 AND version = " + version));
   if (result.error == kNoSuchTable) result = create();

@@ -20,7 +20,9 @@ class WriterTable {
   // The code of an error that means that the server is not Primary, or has ended.
   static constexpr const char* kNotServing = "writer.not_serving";
 
-  explicit WriterTable(std::uint16_t health_port) : health_port_(health_port) {}
+  // `directory` has the password of the watcher's account.
+  WriterTable(std::uint16_t health_port, std::string directory)
+      : health_port_(health_port), directory_(std::move(directory)) {}
 
   // Returns what this member would write into the row.
   Result<WriterIdentity> open(const Seen& seen);
@@ -30,14 +32,17 @@ class WriterTable {
   // Replaces the row if it still has this version. It is no error that another member was faster.
   Status replace(const WriterRow& row);
   bool has_local_writes();
+  SqlResult run(const std::string& statements);
 
  private:
   using Clock = std::chrono::steady_clock;
 
-  SqlResult run(const std::string& statements);
   SqlResult create();
 
   const std::uint16_t health_port_;
+  const std::string directory_;
+  std::string password_;
+  Clock::time_point no_login_before_{};
   std::optional<Session> session_;
   WriterIdentity self_;
   int pid_ = 0;  // of the server whose filters were read

@@ -40,6 +40,15 @@ RSpec.describe 'a replay of real binary logs' do
     File.unlink('/etc/mysql/mariadb.conf.d/99-test.cnf')
   end
 
+  it "passes over statements about the probe's account, which is in no log" do
+    after_backup do
+      cluster.everywhere('SET wsrep_on = OFF, sql_log_bin = 0; CREATE USER galera_probe')
+      cluster.sql('GRANT CONNECTION ADMIN ON *.* TO galera_probe; DROP USER galera_probe')
+      cluster.sql('INSERT INTO orders VALUES (2, 20)')
+    end
+    expect(restored).to eq(['1 10', '2 20'])
+  end
+
   context 'with a schema change on one member after the other' do
     def change(alteration, row, setting = 'sql_log_bin = 1')
       after_backup('INSERT INTO orders VALUES (2, 20)') do

@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 require 'spec_helper'
-require 'puppet_x/galera/resources/haproxy_config'
 
 RSpec.describe 'galera::haproxy' do
   let(:title) { 'cluster_1' }
@@ -18,15 +17,30 @@ RSpec.describe 'galera::haproxy' do
     PUPPET
   end
 
-  before do
-    fake_config = instance_double(PuppetX::Galera::HaproxyConfig)
-    allow(fake_config).to receive(:fill) { |template| template }
-    allow(PuppetX::Galera::HaproxyConfig).to receive(:new).and_return(fake_config)
-  end
-
   it "runs beside the site's own HAProxy" do
     expect(subject).to compile.with_all_deps
     expect(subject).to contain_package('haproxy').with(ensure: 'latest')
     expect(subject).to contain_service('galera-haproxy-cluster_1.service').with(ensure: 'running')
+  end
+
+  context 'with all addresses as HAProxy spells them' do
+    let(:params) { { bind: '*:3306', read_bind: ':3307' } }
+
+    it { is_expected.to compile }
+  end
+
+  context 'with one port for both' do
+    let(:params) { { read_bind: '127.0.0.1:3306' } }
+
+    it { is_expected.to compile.and_raise_error(/both use port 3306/) }
+  end
+
+  ["class { 'galera::member': cluster => 'cluster_1' }",
+   "galera::host { 'm': cluster => 'cluster_1' }"].each do |member|
+    context "with a later #{member}" do
+      let(:post_condition) { member }
+
+      it { is_expected.to compile.and_raise_error(/is a member, which needs port 3306/) }
+    end
   end
 end

@@ -52,6 +52,40 @@ RSpec.describe 'The writer' do
     expect(status).to include("#{db1}, #{db2} cannot reach", "checks /writer on #{db3}", "#{db1}, #{db2} each report")
   end
 
+  def report_details(details)
+    FakeMembers::NAMES.each { |name| members[name].details = details }
+  end
+
+  def report_proxies(**states)
+    report_details(proxies: states.transform_values { |state| { state: state, reaches: true } })
+  end
+
+  def await_status(pattern)
+    members.await { status.match?(pattern) }
+    expect(status).to match(pattern)
+  end
+
+  it 'is healthy only while a proxy reaches it' do
+    members.elect('candidate', 'writer', 'candidate')
+    report_proxies(a: 'writer', b: 'silent')
+    await_status(/: healthy.*the proxy b no longer checks.*writer: #{db2}, reached by a\z/m)
+    report_proxies(a: 'no_writer', b: 'fallback')
+    await_status(/: degraded.*clients of a reach no writer.*clients of b go to a fallback/m)
+    report_proxies(a: 'silent', b: 'silent')
+    await_status(/: degraded.*no proxy checks the members any more: a, b/m)
+  end
+
+  it 'has notices of long work, and of a setting that can block a proxy' do
+    report_details(awaited_sessions: [{ id: 7, account: 'app@proxy', work: 'lock' }],
+                   settings: { max_connect_errors: '100', host_cache_size: '279' })
+    await_status(/blocks a proxy.*after 100 checks.*handover for a lock of app@proxy \(session 7\)/m)
+  end
+
+  it 'is unknown, and not down, while the servers deny their watchers access' do
+    members.elect('ineligible', 'writer', 'ineligible', sql: 'denied', cluster_status: nil, local_state: nil)
+    await_status(%r{\Acluster_1: unknown.*/root/\.my\.cnf}m)
+  end
+
   it 'is restarted last' do
     members.elect('writer', 'candidate', 'candidate')
     progress = StringIO.new
@@ -86,7 +120,8 @@ RSpec.describe 'The writer' do
 
     define_method(:servers_after) do |old, cluster = 'cluster_1'|
       galera::HaproxyConfig.new('cluster' => cluster, 'orchestrator' => url, 'path' => @host.write('proxy.cfg', old),
-                                'member_port' => 3307, 'health_port' => health.addr[1]).fill("  # members\n")
+                                'member_port' => 3307, 'health_port' => health.addr[1])
+                           .fill("  # each member\n  server {name} {address}\n  # end\n")
     end
 
     it 'follow a complete cluster, with a warning about closed health ports' do

@@ -66,6 +66,15 @@ RSpec.describe PuppetX::Galera::ClientProbe do
       expect(sql('SHOW GRANTS FOR galera_probe')).to include('`audit`')
     end
 
+    it 'creates the account for polling, and repairs its grants' do
+      probe
+      sql('REVOKE ALL, GRANT OPTION FROM galera_watch@localhost')
+      expect(quiet_probe).to eq('served')
+      login = [{ 'MYSQL_PWD' => File.read("#{files}/watch-password") }, 'mariadb', '-ugalera_watch', '-BNe']
+      expect(IO.popen([*login, 'SET wsrep_on = OFF, sql_log_bin = 0; SELECT 1 FROM mysql.wsrep_cluster'], &:read))
+        .to eq("1\n")
+    end
+
     it 'is not shadowed by an anonymous account' do
       sql("CREATE USER ''@'db1.test'")
       expect(quiet_probe).to eq('served')
@@ -88,7 +97,7 @@ RSpec.describe PuppetX::Galera::ClientProbe do
       expect(quiet_probe).to start_with('unknown the probe may not run init_connect')
       sql('GRANT INSERT ON audit.* TO galera_probe')
       expect(quiet_probe).to start_with('unknown')
-      sql('GRANT CONNECTION ADMIN ON *.* TO galera_probe')
+      FileUtils.touch("#{files}/skip-init-connect")
       expect(quiet_probe).to eq('served')
     end
 

@@ -14,7 +14,7 @@ class FakeMember < ScriptedMember
   # +status_files+: those that its watcher sends, by name. +gauges+: what its watcher measures.
   attr_accessor :agent, :server, :breaks, :sighting, :status_files, :gauges
   # Fields of its watcher's reports about the writer
-  attr_accessor :election
+  attr_accessor :election, :details
   # By task, the status with which a job ends
   attr_accessor :job_outcomes
 
@@ -42,6 +42,7 @@ class FakeMember < ScriptedMember
     seen = (server == 'running' ? RUNNING : { server: server, sql: 'none' }).merge(agent: agent, **sighting.to_h)
     target = "/plan/v1/processes/#{@certname}/#{ERB::Util.url_encode(RESOURCE)}/watch"
     body = { protocol: 1, cluster: ReusableDaemon::TITLE, known: '', wait_ms: 0, seen: seen.merge(election.to_h),
+             details: details.to_h,
              work: status_files.to_h, gauges: gauges }.compact
     asked = @daemon.parse(@daemon.post(target, body, @certname))['run']
     run_agent if asked && !sighting && agent == 'idle' && server != 'failed'

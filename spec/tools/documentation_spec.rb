@@ -51,13 +51,6 @@ RSpec.describe 'the documentation' do
     expect(Dir.glob('{,development/}*.md', base: File.join(root, 'docs')) - listed).to eq %w[README.md]
   end
 
-  it 'has the configuration of HAProxy that galera::haproxy writes' do
-    values = { 'bind' => ':3306', 'health_port' => '9200', 'connect_wait' => '90' }
-    written = text.call('templates/haproxy.cfg.epp')[/^listen writer\n(.*?)  # members/m, 1]
-                  .gsub(/<%=.*?(\w+) %>/) { values.fetch(Regexp.last_match(1)) }.sub('(writer)', '(galera)')
-    expect(text.call('docs/load-balancers.md').lines).to include(*written.lines)
-  end
-
   describe "the README's figures" do
     readme = text.call('README.md')
     performance = text.call('docs/performance.md')

@@ -53,7 +53,7 @@ Puppet::Type.newtype(:galera_observe) do
     | `release` | the version of MariaDB, such as `10.11.19`: of the server if it answers, else of the installed program |
     | `needs_upgrade` | whether the server answers, and has to run or finish `mariadb-upgrade` |
     | `read_only`, `weight` | `read_only` and `pc.weight` of a Primary server; else undef |
-    | `client_refusal` | why a Synced server refuses an ordinary client; undef if it does not, or if that is unknown |
+    | `client_refusal` | why a Synced server that has served an ordinary client before is not seen to serve one now |
     | `events` | the scheduled events that a Primary server runs; undef if its scheduler is off |
     | `files` | those of the parameter `files` that exist, each with the time of its last change |
     | `drained` | whether `galera_drain` has begun a drain that has not been ended |
@@ -63,6 +63,7 @@ Puppet::Type.newtype(:galera_observe) do
     | `datadir` | the data directory that was checked |
     | `sets_datadir` | whether `config_file` has to set that directory |
     | `stunnel` | whether the program `stunnel` is installed, which rsync needs for encryption |
+    | `own_max_connect_errors` | whether an option file or an argument of the server sets a lower `max_connect_errors` than the module |
     | `own_sync_binlog` | whether an option file or an argument of the server sets `sync_binlog` to a value other than 1 |
     | `error_log` | the error log of the server, or undef if it writes to the journal |
     | `boot_id` | of the running kernel |

@@ -106,18 +106,31 @@ TEST(Availability, ReportsAFailureInsteadOfADrain) {
   auto seen = member("non-Primary", "Initialized");
   seen->invocation = "a1";
   EXPECT_EQ(availability({seen}, {}, "a1").text, "Galera cluster node is not synced.");
-  EXPECT_EQ(availability({std::nullopt}, {}, "a1").text, "The state of the database server is not known.");
+  EXPECT_EQ(availability({std::nullopt}, {}, "a1").text, "Cannot check whether this node is synced.");
 }
 
-TEST(Availability, NeedsAYoungLookAndAnAnswer) {
-  EXPECT_FALSE(available(std::nullopt));
+TEST(Availability, OutlastsAWatcherThatCannotCheck) {
+  EXPECT_TRUE(available(std::nullopt));
+  EXPECT_TRUE(available(member("", "", false, Sql::denied)));
+  EXPECT_EQ(writer_fitness(*member("", "", false, Sql::denied), {}, false), Fitness::unknown);
+}
+
+TEST(ReaderAccess, OutlastsTheLockOfADump) {
+  auto seen = member("Primary", "Donor/Desynced");
+  seen->replication = Replication{.lag_seconds = 600, .desynced_seconds = 600};
+  EXPECT_EQ(reader_access(*seen, availability({seen}, {})), "keep");
+  seen->answer.cluster_status = "non-Primary";
+  EXPECT_EQ(reader_access(*seen, availability({seen}, {})), "closed");
+}
+
+TEST(Availability, NeedsAServerThatAnswers) {
   EXPECT_FALSE(available(member("Primary", "Synced", false, Sql::silent)));
   EXPECT_FALSE(availability({}, {}).available);
 }
 
 TEST(Availability, OfTwoServersNeedsBoth) {
   EXPECT_TRUE(availability({member("Primary", "Synced"), member("Primary", "Synced")}, {}).available);
-  EXPECT_FALSE(availability({member("Primary", "Synced"), std::nullopt}, {}).available);
+  EXPECT_FALSE(availability({member("Primary", "Synced"), member("Primary", "Joined")}, {}).available);
 }
 
 }  // namespace

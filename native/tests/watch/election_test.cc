@@ -20,6 +20,7 @@ class FakeCluster {
     Fitness fitness = Fitness::fit;
     Checked checked = Checked::steadily;
     bool in_component = true, port_open = true, writes = false, can_commit = true;
+    bool calm = true, sessions_end = true, was_cut = false;
   };
 
   FakeCluster() {
@@ -32,7 +33,12 @@ class FakeCluster {
       const Member& asked = members.at(std::stoul(url));
       return asked.port_open && (has(asked, Role::writer) || has(asked, Role::leaving));
     };
-    member.watcher.emplace(3s, Election::Probes{confirms, [&member] { return member.writes; }});
+    const auto close = [&member](bool cut) {
+      member.was_cut |= cut;
+      return member.sessions_end;
+    };
+    member.watcher.emplace(
+        3s, Election::Probes{confirms, [&member] { return member.writes; }, [&member] { return member.calm; }, close});
   }
 
   // In each step all read the same row, and the first write wins.
@@ -62,6 +68,7 @@ class FakeCluster {
 
   std::array<Member, 3> members;
   WriterRow row;
+  ProxyView proxies;
 
  private:
   static bool has(const Member& member, Role role) { return member.watcher && member.watcher->role() == role; }
@@ -70,7 +77,8 @@ class FakeCluster {
     if (!member.watcher) return;
     const bool left = !read.writer.node.empty() && !members.at(std::stoul(read.writer.node)).in_component;
     const Fitness fitness = member.in_component ? member.fitness : Fitness::unfit;
-    const auto wanted = member.watcher->step({read, left, {name, name, name}, fitness, member.checked}, now_);
+    const auto wanted =
+        member.watcher->step({read, left, {name, name, name}, fitness, member.checked, proxies, proxies.any()}, now_);
     if (!wanted || !member.can_commit || wanted->version != row.version) return;
     row = *wanted;
     ++row.version;
@@ -193,6 +201,58 @@ TEST_F(Elections, ReplaceAWriterThatCanNeitherFinishItsHandoverNorReturn) {
   EXPECT_EQ(writer_after(5s), "1");
 }
 
+TEST_F(Elections, KeepTheWriterWhenTheTableIsDropped) {
+  switch_to("2");
+  ASSERT_EQ(writer_after(3s), "2");
+  row = {};
+  EXPECT_EQ(writer_after(kStep), "2");
+  EXPECT_EQ(writer_after(10s), "2");
+}
+
+class ProxiedElections : public Elections {
+ protected:
+  ProxiedElections() { proxies = {.addresses = {"192.0.2.1"}, .all_have_route = true}; }
+};
+
+TEST_F(ProxiedElections, ServeUntilLongWorkHasEnded) {
+  members[0].calm = false;
+  switch_to("2");
+  EXPECT_EQ(writer_after(1h), "0");
+  members[0].calm = true;
+  EXPECT_EQ(writer_after(1s), "2");
+  EXPECT_FALSE(members[0].was_cut);
+}
+
+TEST_F(ProxiedElections, ServeAgainIfASessionDoesNotEndAndCutItOnlyOnRequest) {
+  members[0].sessions_end = false;
+  switch_to("2");
+  EXPECT_EQ(writer_after(2s), "");
+  EXPECT_EQ(writer_after(2s), "0");
+  EXPECT_FALSE(members[0].was_cut);
+  row.forced = true;
+  EXPECT_EQ(writer_after(4s), "2");
+  EXPECT_TRUE(members[0].was_cut);
+  EXPECT_FALSE(row.forced);
+}
+
+TEST_F(ProxiedElections, KeepTheRowWhileAProxyStillSendsClients) {
+  proxies.route_here = true;
+  switch_to("2");
+  EXPECT_EQ(writer_after(2s), "");
+  proxies.route_here = false;
+  EXPECT_EQ(writer_after(1s), "2");
+}
+
+TEST_F(ProxiedElections, ReplaceAWriterWithoutAWatcherOnlyWhenAProxyLosesIt) {
+  members[0].watcher.reset();
+  run(1h);
+  EXPECT_EQ(row.version, 1);
+  proxies.all_have_route = false;
+  run(4s);
+  EXPECT_EQ(with(Role::claiming), "1");
+  EXPECT_EQ(writer_after(1s), "1");
+}
+
 TEST(CheckPace, DistinguishesALoadBalancerFromASingleRequest) {
   CheckPace pace;
   const CheckPace::Time begin{};
@@ -226,6 +286,7 @@ TEST_F(Elections, AlwaysEndWithOneWriterThatStays) {
                 mostly(),
                 mostly(),
                 mostly()};
+      proxies = round % 2 == 0 ? ProxyView{} : ProxyView{.addresses = {"192.0.2.1"}};
       if (!mostly()) member.watcher.reset();
       if (!mostly()) start(member);
       if (!mostly()) switch_to(std::to_string(random() % 4));

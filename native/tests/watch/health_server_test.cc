@@ -58,7 +58,7 @@ class HealthServerTest : public testing::Test {
   }
 
   std::atomic<bool> available_ = true;
-  std::unique_ptr<HealthServer> server_ = *HealthServer::listen(0, [this](const std::string&, std::string_view) {
+  std::unique_ptr<HealthServer> server_ = *HealthServer::listen(0, [this](const HealthServer::Request&) {
     return Availability{available_, available_ ? "It is synced." : "It is not synced."};
   });
 };
@@ -91,12 +91,12 @@ TEST_F(HealthServerTest, AnswersAClientThatClosesItsSendingSideAtOnce) {
 }
 
 TEST_F(HealthServerTest, PassesOnTheAddressOfTheClient) {
-  server_ = *HealthServer::listen(0, [](const std::string& peer, std::string_view) { return Availability{true, "<" + peer + ">"}; });
+  server_ = *HealthServer::listen(0, [](const HealthServer::Request& one) { return Availability{true, "<" + one.peer + ">"}; });
   EXPECT_THAT(ask("GET / HTTP/1.0\r\n\r\n"), HasSubstr("<127.0.0.1>"));
 }
 
 TEST_F(HealthServerTest, PassesThePathOn) {
-  server_ = *HealthServer::listen(0, [](const std::string&, std::string_view path) { return Availability{true, "<" + std::string(path) + ">"}; });
+  server_ = *HealthServer::listen(0, [](const HealthServer::Request& one) { return Availability{true, "<" + std::string(one.path) + ">"}; });
   for (const char* request : {"GET /writer HTTP/1.1\r\n\r\n", "OPTIONS /writer/ HTTP/1.0\n", "GET  /writer?from=/lb HTTP/1.0\n",
                               "GET http://db1:9200/writer HTTP/1.1\n", "GET /writer\r\n"}) {
     EXPECT_THAT(ask(request), HasSubstr("</writer>")) << request;
@@ -104,6 +104,15 @@ TEST_F(HealthServerTest, PassesThePathOn) {
   for (const char* request : {"\n", "GET\nReferer: /writer\n", "GET / HTTP/1.0\n", "GET http://db1 HTTP/1.0\n"}) {
     EXPECT_THAT(ask(request), HasSubstr("<>")) << request;
   }
+}
+
+TEST_F(HealthServerTest, PassesTheQueryOnAndSendsTheState) {
+  server_ = *HealthServer::listen(0, [](const HealthServer::Request& one) {
+    return Availability{.text = one.complete ? "complete" : "late", .state = "<" + std::string(one.query) + ">"};
+  });
+  EXPECT_THAT(ask("GET /writer?proxy=a&route= HTTP/1.0\r\n"), HasSubstr("\r\nGalera-State: <proxy=a&route=>\r\n"));
+  EXPECT_THAT(ask("GET /writer HTTP/1.0\r\nReferer: /?proxy=a\r\n"), HasSubstr("<>"));
+  EXPECT_THAT(ask("GET /writer?pro"), testing::AllOf(HasSubstr("<>"), HasSubstr("late")));
 }
 
 TEST_F(HealthServerTest, GivesNoBodyToHead) {
@@ -134,7 +143,7 @@ TEST_F(HealthServerTest, ReadsNoEndlessRequest) {
 }
 
 TEST_F(HealthServerTest, SaysWhichPortIsTaken) {
-  const auto second = HealthServer::listen(server_->port(), [](const std::string&, std::string_view) { return Availability{}; });
+  const auto second = HealthServer::listen(server_->port(), [](const HealthServer::Request&) { return Availability{}; });
   ASSERT_FALSE(second.ok());
   EXPECT_THAT(second.error().message, HasSubstr("port " + std::to_string(server_->port()) + ": Address already in use"));
 }

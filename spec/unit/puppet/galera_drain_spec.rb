@@ -52,6 +52,16 @@ RSpec.describe 'galera_drain' do
       expect([File.read(marker), waited]).to eq(["a1\n", 0])
     end
 
+    it 'closes nothing while the writer waits for long work, and cuts that after the timeout' do
+      report = { 'seen' => { 'writer' => 'writer' }, 'proxies' => { 'a' => { 'state' => 'writer' } },
+                 'awaited_sessions' => [{ 'id' => 7, 'account' => 'app@a', 'work' => 'lock' }] }
+      allow(PuppetX::Galera::WatcherReport).to receive(:all).and_return([report])
+      allow(server).to receive(:execute).with(/offered = 2/, anything) { report.clear }
+      expect(Puppet).to receive(:notice).once.with('the handover waits for a lock of app@a (session 7)')
+      expect([outcome(timeout: 40)['drained'], waited]).to eq([true, 40])
+      expect(sessions).not_to have_received(:close_idle)
+    end
+
     it 'runs the hook after the marker is written, with the names of the member' do
       allow(server).to receive(:options).and_return(['--wsrep-node-name=old', '--wsrep_node_name=db1; $(x)', '--flag'])
       outcome(command: %(echo "$(cat #{marker})|$GALERA_ACTION|$GALERA_NODE_NAME|$GALERA_PORT" > #{hook_output}))

@@ -4,7 +4,7 @@
 #
 # @api private
 Puppet::Functions.create_function(:'galera::haproxy_config') do
-  # @param template The configuration, with the line `# members` wherever they belong.
+  # @param template The configuration, whose lines between `# each member` and `# end` are repeated.
   # @param source `cluster`, `orchestrator`, `member_port`, `health_port`, and the `path` of the present configuration.
   # @return [String]
   dispatch :haproxy_config do

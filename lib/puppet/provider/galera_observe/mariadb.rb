@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/tuning/binlog_sync'
+require_relative '../../../puppet_x/galera/tuning/server_default'
 require_relative '../../../puppet_x/galera/mariadb/duties'
 require_relative '../../../puppet_x/galera/emergency/record'
 require_relative '../../../puppet_x/galera/member/local_tables'
@@ -28,7 +28,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
                'nobody_reached' => PuppetX::Galera::StartWatch.nobody_reached?(ended),
                'unreachable' => unreachable(seen),
                'datadir' => datadir.path, 'error_log' => server.error_log, 'emergency' => emergency,
-               'own_sync_binlog' => PuppetX::Galera::BinlogSync.new(server).set_by_user?,
+               **defaults.to_h { |name, default| ["own_#{name}", default.set_by_user?] },
                'stunnel' => !PuppetX::Galera::Command.which('stunnel').nil?, **duties(seen), **places)
   end
 
@@ -81,6 +81,10 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
     found.merge('files' => files)
   end
 
+  def defaults
+    PuppetX::Galera::ServerDefault::ALL.to_h { |name, _| [name, PuppetX::Galera::ServerDefault.new(server, name)] }
+  end
+
   def files
     resource[:files].select { |path| File.exist?(path) }.to_h { |path| [path, File.mtime(path).strftime('%s.%N')] }
   end
@@ -117,7 +121,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
   # The data is this installation's own from now on, and what runs may start again: a cluster that was made by others is
   # adopted by this.
   def note_synced(seen)
-    PuppetX::Galera::BinlogSync.new(server).apply_default
+    defaults.each_value(&:apply_default)
     complaint = PuppetX::Galera::RunningSettings.new(server).complaint
     Puppet.warning("#{unit.name}: #{complaint}") if complaint
     seen['held'] = false if state.release

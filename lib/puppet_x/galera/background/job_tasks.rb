@@ -60,7 +60,7 @@ module PuppetX
         end
 
         def switchover
-          Switchover.new(server).call
+          Switchover.new(server, @options, @progress).call
         end
 
         private

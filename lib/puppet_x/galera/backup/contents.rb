@@ -8,13 +8,14 @@ module PuppetX
       # Digests of what Galera replicates of users' schemas, read from a private server: InnoDB tables with their rows,
       # foreign keys, views, routines, triggers and events; and accounts.
       class Contents
-        # The watcher's account is each member's own. So are the times of changes, and the salts of passwords.
+        # The watcher's accounts are each member's own. So are the times of changes, and the salts of passwords.
         ACCOUNTS = <<~SQL
           * FROM (SELECT user, host, JSON_VALUE(priv, '$.access') FROM mysql.global_priv
             UNION ALL SELECT user, host, CONCAT(role, admin_option) FROM mysql.roles_mapping
             UNION ALL SELECT user, host, CONCAT(db, table_name, table_priv, column_priv) FROM mysql.tables_priv
             UNION ALL SELECT user, host, CONCAT(db, select_priv, insert_priv, update_priv, delete_priv, create_priv,
-              drop_priv, alter_priv, grant_priv, execute_priv) FROM mysql.db) AS grants WHERE user <> 'galera_probe'
+              drop_priv, alter_priv, grant_priv, execute_priv) FROM mysql.db) AS grants
+            WHERE user NOT IN ('galera_probe', 'galera_watch')
         SQL
         # Each gives the schema, the name and a text. A server that starts may drop an event that has an end.
         OBJECTS = {

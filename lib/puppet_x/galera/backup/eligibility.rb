@@ -7,6 +7,7 @@ require_relative '../member/data_marks'
 require_relative '../member/marker'
 require_relative '../member/member_state'
 require_relative '../member/outside'
+require_relative '../member/watcher_report'
 require_relative 'error'
 
 module PuppetX
@@ -17,6 +18,8 @@ module PuppetX
         POLL = 2
         # A member with clients lets the others go first, and the more it has, the longer.
         HEAD_START = 10
+        # The writer goes last, even while it has fewer clients than the others.
+        WRITER_DELAY = 25
 
         def initialize(server, config, state: MemberState.new)
           @server = server
@@ -52,6 +55,8 @@ module PuppetX
 
         # The smallest of three counts: the watcher's own queries count while they run.
         def delay
+          return WRITER_DELAY if WatcherReport.new.writer?
+
           sessions = Drain::Sessions.new(@server)
           clients = Array.new(3) { sessions.count }.min
           clients.zero? ? 0 : HEAD_START + Math.log2(clients)

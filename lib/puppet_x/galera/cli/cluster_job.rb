@@ -52,6 +52,7 @@ module PuppetX
         with_puppet_errors(ACCEPTED) do
           @progress.follow(seconds) do |overview|
             @overview = overview
+            show_handover if @task == 'switchover'
             result = yield(statuses.each { |name, status| show(name, status) })
           end
         end
@@ -100,6 +101,11 @@ module PuppetX
         return status unless status['state'] == 'running' && status.dig('process', 'alive') == false
 
         { 'state' => 'failed', 'error' => "the job has died; see 'journalctl -u galera-job-#{@task}' there" }
+      end
+
+      def show_handover
+        waiting = @overview['members'].find { |row| row['handover'] }
+        show(waiting['certname'], 'progress' => waiting['handover']) if waiting
       end
 
       def show(name, status)

@@ -163,7 +163,9 @@ module PuppetX
 
       def writer_lines(members)
         members.select { |member| %w[writer leaving].include?(member['writer']) }.map do |member|
-          Plan::Table.printable("writer: #{member['certname']}#{', handing over' if member['writer'] == 'leaving'}")
+          parts = [member['certname'], ('handing over' if member['writer'] == 'leaving'),
+                   ("reached by #{member['proxies'].join(', ')}" if member['proxies']&.any?)]
+          Plan::Table.printable("writer: #{parts.compact.join(', ')}")
         end
       end
 

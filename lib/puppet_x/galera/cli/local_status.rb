@@ -1,17 +1,14 @@
 # frozen_string_literal: true
 
-require 'json'
 require_relative '../mariadb/server'
 require_relative '../mariadb/unit'
+require_relative '../member/watcher_report'
 
 module PuppetX
   module Galera
     # The health of a cluster on one of its members, which may not read the orchestrator's overview. It is what the
     # orchestrator has just sent to the watcher, unless this member's own server is in a worse state.
     class LocalStatus
-      DIRECTORY = '/run/galera-watch'
-      # Seconds. The watcher rewrites its file after each poll.
-      MAX_AGE = 6
       # A donor has all data, and serves.
       SERVING = %w[Primary/Synced Primary/Donor/Desynced].freeze
       OBSTACLES = { 'full_disk' => 'has a full disk', 'rejects_queries' => 'rejects queries',
@@ -88,10 +85,7 @@ module PuppetX
       end
 
       def report
-        @report ||= Dir.glob(File.join(DIRECTORY, '*.status'))
-                       .select { |path| (Time.now - File.mtime(path)).abs <= MAX_AGE }
-                       .map { |path| JSON.parse(File.read(path, encoding: Encoding::UTF_8)) }
-                       .find { |one| one['cluster'] == @cluster } || {}
+        @report ||= WatcherReport.all.find { |one| one['cluster'] == @cluster } || {}
       end
 
       def problem(health, text, step)

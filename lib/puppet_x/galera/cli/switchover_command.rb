@@ -13,12 +13,15 @@ module PuppetX
       class SwitchoverCommand
         include OperatorErrors
 
-        DEFAULT_TIMEOUT = '10m'
+        DEFAULT_MAX_WAIT = '5m'
+        MARGIN_SECONDS = 300
 
         def initialize(cluster, options)
           @cluster = cluster
           @apply = options[:yes] == true
-          @seconds = Duration.seconds('--timeout', options[:timeout] || DEFAULT_TIMEOUT)
+          max_wait = Duration.seconds('--max-wait', options[:max_wait] || (options[:cut] ? '0' : DEFAULT_MAX_WAIT))
+          @job_options = { 'seconds' => max_wait, 'cut' => options[:cut] == true }
+          @seconds = options[:timeout] ? Duration.seconds('--timeout', options[:timeout]) : max_wait + MARGIN_SECONDS
           @api = Plan::Operator.at(options[:orchestrator])
         end
 
@@ -27,7 +30,7 @@ module PuppetX
           raise ArgumentError, 'name one member, or none to take any other' if members.size > 1
 
           member = members.first || candidate
-          job = ClusterJob.new(@api, @cluster, 'switchover', {})
+          job = ClusterJob.new(@api, @cluster, 'switchover', @job_options)
           word = job.submit(apply: @apply, terms: { 'member' => member })
           finished = (!job.result(@seconds).nil? if @apply && @seconds.positive?)
           status = (ClusterStatus.of_overviews([job.overview]) if finished == false)

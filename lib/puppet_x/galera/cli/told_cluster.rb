@@ -29,7 +29,7 @@ module PuppetX
 
       def member(told)
         told.slice('certname', 'resource', 'role', 'plan', 'state', 'position', 'old_position', 'replication', 'run',
-                   'planned', 'run_obstacle', 'health', 'writer')
+                   'planned', 'run_obstacle', 'health', 'writer', 'proxies')
             .merge('seen' => time(told['heard_ms'])&.iso8601)
       end
 

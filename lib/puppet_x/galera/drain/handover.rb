@@ -3,6 +3,8 @@
 require_relative '../system/command'
 require_relative 'load_balancers'
 require_relative '../mariadb/sessions'
+require_relative '../member/watcher_report'
+require_relative 'writer_row'
 
 module PuppetX
   module Galera
@@ -17,6 +19,7 @@ module PuppetX
         IDLE_LIMITS = { 0.0 => 5, 0.5 => 1, 0.75 => 0.05, 0.9 => 0 }.freeze
         # Galera's default for gcs.fc_limit, above which a member slows the others down
         SHORT_QUEUE = 16
+        FORCED_HANDOVER_SECONDS = 10
         QUEUE = "SHOW GLOBAL STATUS LIKE 'wsrep_local_recv_queue';\n"
 
         def initialize(server, timeout:, sessions: Sessions.new(server), load_balancers: LoadBalancers.new)
@@ -28,9 +31,11 @@ module PuppetX
 
         # A client that is disconnected too early would be sent to this member again.
         def wait_for_clients
-          wait do |share|
-            (share < 0.5 && unaware_of(available: false)) || remaining_clients(share)
+          pending = wait do |share|
+            unfinished_handover || (share < 0.5 && unaware_of(available: false)) || remaining_clients(share)
           end
+          force_handover if pending && unfinished_handover
+          pending
         end
 
         def wait_until_caught_up
@@ -50,10 +55,31 @@ module PuppetX
 
         private
 
-        def wait
+        # Until then the writer serves everybody, so no connection is closed.
+        def unfinished_handover
+          report = WatcherReport.new
+          return unless report.writer_behind_proxy?
+
+          work = report.awaited_sessions
+          return 'the writer has not handed over' if work.empty?
+
+          text = "the handover waits for #{work.join(', ')}"
+          Puppet.notice(text) unless text == @awaited
+          @awaited = text
+        end
+
+        # Unlike the stop, this cuts only the long work.
+        def force_handover
+          WriterRow.new(@server, FORCED_HANDOVER_SECONDS).force_handover
+          wait(FORCED_HANDOVER_SECONDS) { unfinished_handover }
+        rescue Puppet::Error => e
+          Puppet.warning("cannot force the handover: #{e.message}")
+        end
+
+        def wait(timeout = @timeout)
           began = Command.monotonic
           loop do
-            share = @timeout.zero? ? 1 : (Command.monotonic - began) / @timeout
+            share = timeout.zero? ? 1 : (Command.monotonic - began) / timeout
             pending = begin
               yield share
             rescue Puppet::Error => e

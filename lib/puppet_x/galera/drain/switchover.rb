@@ -1,41 +1,63 @@
 # frozen_string_literal: true
 
 require_relative '../system/command'
+require_relative 'stop_obstacle'
+require_relative 'writer_row'
 
 module PuppetX
   module Galera
-    # Makes this member the writer. It names itself as the successor in the row that the watchers share, and they do the
-    # rest (native/watch/election.h).
+    # Makes this member the writer. It names itself as the successor, and the watchers do the rest.
     class Switchover
+      DEFAULT_SECONDS = 300
       # More than the largest galera::watcher::handover_timeout
-      SECONDS = 360
+      HANDOVER_SECONDS = 360
       POLL = 0.25
-      REQUEST = <<~SQL
-        SET SESSION wsrep_on = ON, wsrep_retry_autocommit = 5, autocommit = 1;
-        UPDATE mysql.galera_writer SET version = version + 1, successor = @@wsrep_node_name WHERE id = 1;
-      SQL
-      # No row until a member has taken over
-      OUTCOME = <<~SQL
-        SELECT member = BINARY @@wsrep_node_name, member FROM mysql.galera_writer WHERE successor = '' AND node <> '';
-      SQL
       ADVICE = "see 'puppet galera status', and 'journalctl -u galera-watch' on the members"
 
-      def initialize(server)
+      # +options+: 'seconds' that it waits for clients' long work, and whether it may 'cut' that then.
+      def initialize(server, options, progress)
         @server = server
+        @row = WriterRow.new(server, HANDOVER_SECONDS)
+        @seconds = options.fetch('seconds', DEFAULT_SECONDS)
+        @cut = options['cut'] == true
+        @progress = progress
       end
 
       def call
-        @server.execute(REQUEST)
-        deadline = Command.monotonic + SECONDS
-        while (outcome = @server.execute(OUTCOME).chomp).empty?
-          raise Puppet::Error, "no member has taken over in #{SECONDS} s; #{ADVICE}" if Command.monotonic > deadline
-
-          Kernel.sleep(POLL)
-        end
-        own, writer = outcome.split("\t", 2)
-        raise Puppet::Error, "it could not take over, and #{writer} is the writer; #{ADVICE}" unless own == '1'
+        deadline = Command.monotonic + @seconds
+        await_schema_change(@cut ? deadline + HANDOVER_SECONDS : deadline)
+        @row.request_handover
+        own, writer = await_outcome(deadline) || settle
+        raise Puppet::Error, "it could not take over, and #{writer} is the writer; #{ADVICE}" unless own
 
         { 'writer' => writer }
+      end
+
+      private
+
+      # The request would wait for it without a word, and Galera lets nobody cut it.
+      def await_schema_change(deadline)
+        until @server.execute(StopObstacle::SCHEMA_CHANGE).empty?
+          raise Puppet::Error, 'a schema change is still running; try again after it' if Command.monotonic > deadline
+
+          @progress.call('waiting for a schema change to end')
+          Kernel.sleep(POLL)
+        end
+      end
+
+      def await_outcome(deadline)
+        Kernel.sleep(POLL) until (outcome = @row.outcome) || Command.monotonic > deadline
+        outcome
+      end
+
+      def settle
+        @cut ? @row.force_handover : @row.withdraw_request
+        outcome = await_outcome(Command.monotonic + HANDOVER_SECONDS)
+        raise Puppet::Error, "no member has taken over; #{ADVICE}" unless outcome
+        return outcome if @cut || outcome[0]
+
+        raise Puppet::Error, "#{outcome[1]} has not handed over in #{@seconds} s, and stays the writer; let its " \
+                             'clients finish, or give a longer --max-wait, or add --cut'
       end
     end
   end

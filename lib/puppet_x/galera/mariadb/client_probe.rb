@@ -8,6 +8,7 @@ module PuppetX
     # (native/watch/client_probe.h), so agent runs, status and health port judge alike.
     class ClientProbe
       PROGRAM = '/usr/local/sbin/galera-watch'
+      MARKER = '/var/lib/galera-watch/probe-succeeded'
       TIMEOUT = 15
       VERDICTS = %w[served refused unknown].freeze
 
@@ -18,6 +19,10 @@ module PuppetX
         return new(verdict, reason) if VERDICTS.include?(verdict)
 
         new('unknown', "cannot run the probe: #{result.complaint.lines.first&.strip}")
+      end
+
+      def self.ever_served?
+        File.exist?(MARKER)
       end
 
       attr_reader :verdict, :reason

@@ -7,6 +7,7 @@ module PuppetX
     # What a member's server does for its cluster, and what would be missing after a stop.
     class Duties
       NONE = { 'read_only' => nil, 'weight' => nil, 'client_refusal' => nil, 'events' => nil }.freeze
+      RETRIES = 3
       EVENTS = "SET SESSION wsrep_on = OFF, lock_wait_timeout = 1; SELECT CONCAT(db, '.', name) FROM mysql.event " \
                "WHERE status = 'ENABLED' ORDER BY db, name LIMIT 100;\n"
 
@@ -22,10 +23,20 @@ module PuppetX
           'client_refusal' => (client_refusal if status.synced?), 'events' => (events if status.runs_events) }
       end
 
-      # Why the server does not serve an ordinary client; nil if it does, or if that is unknown.
+      # Why a member that has served clients before is not seen to serve them now, or nil. "Unknown" counts, too: no
+      # change may go on to the next member without evidence. It can be the fault of a moment, so the probe is repeated.
       def client_refusal
-        probe = ClientProbe.run(@unit.look.main_pid)
-        probe.reason if probe.refused?
+        pid = @unit.look.main_pid
+        probe = ClientProbe.run(pid)
+        return unless probe.refused? || ClientProbe.ever_served?
+
+        RETRIES.times do
+          break if probe.served? || probe.refused?
+
+          Kernel.sleep(1)
+          probe = ClientProbe.run(pid)
+        end
+        probe.reason unless probe.served?
       end
 
       private

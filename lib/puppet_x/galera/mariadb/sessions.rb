@@ -5,8 +5,8 @@ module PuppetX
     module Drain
       # The sessions of clients on this member's server. Both methods raise Puppet::Error if it does not answer.
       #
-      # The server's own threads, replicas and the client probe are not clients. Sessions of the account that this
-      # module uses on the Unix socket (the watcher, administrators) are never closed, and count only while they work.
+      # The server's own threads, replicas and the watcher are not clients. Sessions of the account that this
+      # module uses on the Unix socket (administrators) are never closed, and count only while they work.
       class Sessions
         # Each close scans all sessions, so one call must not close thousands.
         BATCH = 250
@@ -18,7 +18,7 @@ module PuppetX
         SQL
         TRANSACTIONS = 'SELECT trx_mysql_thread_id FROM information_schema.INNODB_TRX'
         CLIENTS = 'information_schema.PROCESSLIST WHERE ID <> CONNECTION_ID() ' \
-                  "AND USER NOT IN ('system user', 'event_scheduler', 'galera_probe') " \
+                  "AND USER NOT IN ('system user', 'event_scheduler', 'galera_probe', 'galera_watch') " \
                   "AND COMMAND NOT IN ('Daemon', 'Binlog Dump') AND COMMAND NOT LIKE 'Slave%'"
         OWN_ACCOUNT = "CONCAT(USER, '@', HOST) = USER()"
 

@@ -14,7 +14,7 @@ module PuppetX
       # Any account of the cluster, since other members may still use the last one or already the next. MariaDB 11.8
       # creates an account of its own for each transfer.
       SST_ACCOUNT = %r{\A(galera_sst_\d+_\d+|wsrep\.sst\.[^@]+)@localhost(/\*\.\*)?\z}.freeze
-      ACCOUNTS = [SST_ACCOUNT, /\Agalera_probe@/].freeze
+      ACCOUNTS = [SST_ACCOUNT, /\Agalera_(probe|watch)@/].freeze
       RESOURCES = { mysql_user: ACCOUNTS, mysql_grant: ACCOUNTS, user: ['mysql'], group: ['mysql'] }.freeze
       # The class `galera` adds a line to it.
       APPARMOR_RULES = '/etc/apparmor.d/local/mariadbd'

@@ -11,7 +11,7 @@ module PuppetX
     #
     # An error in a Deferred function would end the whole agent run, so failures are warnings.
     class HaproxyConfig
-      PLACE = /^  # members\n/.freeze
+      PLACE = /^ *# each member\n(.*?)^ *# end\n/m.freeze
       SERVER = /^  server (\S+) \[?([\h.:]+)\]?:\d+$/.freeze
       SECONDS = 20
       MAX_AGE = 3600
@@ -25,10 +25,13 @@ module PuppetX
       end
 
       def fill(template)
-        lines = servers.sort.map do |name, address|
-          "  server #{name} #{Addrinfo.tcp(address, @source['member_port']).inspect_sockaddr}\n"
+        members = servers.sort.each_with_index.map do |(name, address), index|
+          { '{id}' => "member#{index + 1}", '{name}' => name,
+            '{address}' => Addrinfo.tcp(address, @source['member_port']).inspect_sockaddr }
         end
-        template.gsub(PLACE) { lines.empty? ? NO_MEMBERS : lines.join }
+        template.gsub(PLACE) do |place|
+          members.empty? ? NO_MEMBERS : members.map { |fields| place[PLACE, 1].to_s.gsub(/\{\w+\}/, fields) }.join
+        end
       end
 
       private
@@ -50,7 +53,7 @@ module PuppetX
         Timeout.timeout(SECONDS, Plan::Operator::Failed, "the orchestrator did not answer in #{SECONDS} s") do
           Plan::Operator.at(@source['orchestrator']).overviews(@source['cluster'], MAX_AGE).first
         end
-      rescue Plan::Operator::Failed, Plan::Operator::UnknownCluster, Puppet::Error => e
+      rescue Plan::Operator::Failed, Plan::Operator::UnknownCluster, Puppet::Error, SystemCallError => e
         warn_of("cannot get the members: #{e.message}; #{@known.empty? ? ACCESS : 'it keeps those that it has'}")
         nil
       end
@@ -85,7 +88,7 @@ module PuppetX
         closed = addresses.reject { |address| open?(address, port) }
         return if closed.empty?
 
-        warn_of("port #{port} does not answer on #{closed.join(', ')}, so no client is sent there; unless those " \
+        warn_of("port #{port} does not answer on #{closed.join(', ')}, so the proxy has to guess; unless those " \
                 "machines are down, set 'galera::watcher::health_port: #{port}' for the members, and open that port " \
                 'for this host')
       end

@@ -29,6 +29,9 @@ module PuppetX
           # starts drops the events that have ended. A GRANT on a dropped routine fails for its client, but another
           # member can still have the routine in its cache, and logs it.
           NO_SUCH_OBJECT = [1051, 1305, 1539, 1965, 4089, 4091, 4092].freeze
+          # Each member creates the watcher's accounts outside of its log, so a backup may lack them.
+          NO_SUCH_ACCOUNT = [1133, 1141, 1269, 1396].freeze
+          OWN_ACCOUNT = /\b(?:TO|FROM|USER)\s+['"`]?galera_(?:probe|watch)(?![\w$.-])[^,]*\z/i.freeze
           STALL_SECONDS = 600
           SHORTEST_POLL = 0.002
           LONGEST_POLL = 0.1
@@ -73,7 +76,7 @@ module PuppetX
               count = applied(log, status)
               error = status.fetch(ERROR).to_i
               break if count == log.positions.size && error.zero?
-              return [count, error] unless NO_SUCH_OBJECT.include?(error) && may_lack_object?(log.group(count))
+              return [count, error] unless harmless?(error, log.group(count))
 
               @session.query('SET GLOBAL sql_slave_skip_counter = 1')
               resume(log)
@@ -116,8 +119,11 @@ module PuppetX
             raise Error.new("the replay has made no progress for #{STALL_SECONDS} s", 'check the disk, and try again')
           end
 
-          def may_lack_object?(group)
-            !group.nil? && group.standalone && StatementText.of(group.query.to_s).match?(/\A(DROP|GRANT) /i)
+          def harmless?(error, group)
+            return false unless group&.standalone
+            return OWN_ACCOUNT.match?(group.query.to_s.b) if NO_SUCH_ACCOUNT.include?(error)
+
+            NO_SUCH_OBJECT.include?(error) && StatementText.of(group.query.to_s).match?(/\A(DROP|GRANT) /i)
           end
         end
       end

@@ -8,9 +8,9 @@ Puppet::Face.define(:galera, '0.1.0') do
     summary 'Make another member the writer, to which load balancers send their clients.'
     arguments '<cluster> [<member>]'
     description <<-TEXT
-      The member is the new writer; without one, any other that can be. The present writer gets no new connections, and
-      hands over when its clients have stopped writing, or after galera::watcher::handover_timeout. HAProxy holds new
-      connections meanwhile. A minute later it closes those that are left on the old writer. No server is restarted.
+      The member is the new writer; without one, any other that can be. The present writer first waits for long
+      statements, transactions and locks of its clients, and serves everybody meanwhile. Then it closes the connections
+      of galera::haproxy between two transactions, while the proxies hold new ones. No server is restarted.
 
       Only a cluster whose load balancers check /writer has a writer, as with galera::haproxy. A restart or a
       maintenance needs no switchover: the writer hands over by itself.
@@ -24,8 +24,14 @@ Puppet::Face.define(:galera, '0.1.0') do
     returns "A hash: 'cluster', 'member', 'done', 'by', 'said', 'waits_for', 'to_do_it', 'finished', 'status'."
 
     shared_options :yes
+    option '--max-wait TIME' do
+      summary "How long to wait for clients' long work; then the writer stays. Default: 5m, or 0 with --cut."
+    end
+    option '--cut' do
+      summary 'Cut the work that is left after --max-wait, and move the writer.'
+    end
     option '--timeout TIME' do
-      summary 'How long to wait, such as 90s; 0 not to wait. Default: 10m.'
+      summary 'How long this command waits, such as 90s; 0 not to wait. Default: 5m more than --max-wait.'
     end
     shared_options :orchestrator
 

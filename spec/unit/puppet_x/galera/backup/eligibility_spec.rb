@@ -19,6 +19,16 @@ RSpec.describe PuppetX::Galera::Backup::Eligibility do
 
   after { FileUtils.rm_rf(directory) }
 
+  it 'lets all others go before the writer, however many clients they have' do
+    stub_const('PuppetX::Galera::WatcherReport::DIRECTORY', directory)
+    delays = { 'candidate' => 5000, 'writer' => 0 }.map do |role, count|
+      allow(galera::Drain::Sessions).to receive(:new).and_return(instance_double(galera::Drain::Sessions, count: count))
+      File.write("#{directory}/member.status", JSON.generate(seen: { writer: role }))
+      eligibility.delay
+    end
+    expect(delays.last).to be > delays.first
+  end
+
   def self.plan(seen, shared)
     variables = { 'host' => 'one', 'seen' => seen, 'the_outlook' => { 'shared' => shared } }
     { 'galera/member.json' => JSON.generate(

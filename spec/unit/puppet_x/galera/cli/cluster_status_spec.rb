@@ -172,7 +172,7 @@ RSpec.describe PuppetX::Galera::ClusterStatus do
         root['variables'].merge!('service_name' => { value: 'mariadb' },
                                  'seen' => { value: { running: true, **synced } })
         write('one', root.merge('actions' => {}))
-        stub_const('PuppetX::Galera::LocalStatus::DIRECTORY', Puppet[:statedir])
+        stub_const('PuppetX::Galera::WatcherReport::DIRECTORY', Puppet[:statedir])
         allow(galera::Unit).to receive(:new).and_return(instance_double(galera::Unit, look: look))
         fake_server = instance_double(galera::Server, status: galera::Server::Status.new(**synced))
         allow(galera::Server).to receive(:new).and_return(fake_server)

@@ -1,0 +1,39 @@
+# frozen_string_literal: true
+
+require_relative '../mariadb/option'
+
+module PuppetX
+  module Galera
+    # A setting for which the module has another default than MariaDB. It gives way to any value that the user sets.
+    class ServerDefault
+      # By name: the value in the plan's option file, and the shortest abbreviation that mariadbd accepts. Behind a
+      # proxy all clients have one address, which MariaDB would block after 100 checks of the port.
+      ALL = { 'sync_binlog' => [1, 'sync_b'], 'max_connect_errors' => [4_294_967_295, 'max_connect_'] }.freeze
+      ORIGIN = 'SELECT GLOBAL_VALUE_ORIGIN FROM information_schema.SYSTEM_VARIABLES WHERE VARIABLE_NAME = '
+
+      def initialize(server, name)
+        @server = server
+        @name = name
+        @value, @shortest = ALL.fetch(name)
+      end
+
+      # Whether an option file or an argument has another value, in any group that the server reads.
+      def set_by_user?
+        (@server.options - ["--#{@name}=#{@value}"]).any? do |option|
+          name = Option.new(option).name
+          name.start_with?(@shortest) && @name.start_with?(name)
+        end
+      end
+
+      # Sets it in a running server that still has MariaDB's built-in value. A value from SET GLOBAL stays.
+      def apply_default
+        return if set_by_user? || @server.execute("#{ORIGIN}'#{@name.upcase}';\n").strip != 'COMPILE-TIME'
+
+        @server.execute("SET GLOBAL #{@name} = #{@value};\n")
+        Puppet.notice("set #{@name} = #{@value} in the running database server")
+      rescue Puppet::Error => e
+        Puppet.warning("cannot check or set #{@name} in the running database server: #{e.message}")
+      end
+    end
+  end
+end

@@ -1,0 +1,30 @@
+# @summary Refuses ports of `galera::haproxy` that collide with each other, or with those of a member on the same node.
+#
+# HAProxy would take such a port at the next stop of MariaDB, which then could not start. This is a defined type because
+# Puppet evaluates it after the classes of the node.
+#
+# @api private
+#
+# @param binds Where the proxy listens.
+# @param member_port The members' port for clients.
+# @param health_port The members' port for health checks.
+define galera::haproxy_ports (
+  Array[Galera::Listen_address] $binds,
+  Integer                       $member_port,
+  Integer                       $health_port,
+) {
+  $ports = $binds.map |$address| { Integer($address.split(':')[-1], 10) }
+  $wide  = $binds.map |$address| { $address =~ /\A(\*|0\.0\.0\.0|\[::\])?:\d+\z/ }
+  if $ports[0] == $ports[1] and ($binds[0] == $binds[1] or true in $wide) {
+    fail("Galera::Haproxy[${title}]: bind and read_bind both use port ${ports[0]}; give read_bind another one")
+  }
+
+  # With an address of its own, the proxy may share the port of a server that has another bind-address.
+  if defined(Class['galera']) {
+    $ports.each |$index, $port| {
+      if $port in [$health_port, 4444, 4567, 4568] or ($port == $member_port and $wide[$index]) {
+        fail("Galera::Haproxy[${title}]: this node is a member, which needs port ${port}; choose another, such as '0.0.0.0:3316'")
+      }
+    }
+  }
+}

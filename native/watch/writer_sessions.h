@@ -1,0 +1,76 @@
+// The sessions that have come through the writer's port of a galera::haproxy: a handover waits for their long work, and
+// closes them between two transactions.
+//
+// They are those from a proxy's address that began after this member became the writer, since the read port avoids the
+// writer. An object lives for one handover, in one thread.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "watch/client_sockets.h"
+#include "watch/log.h"
+#include "watch/seen.h"
+#include "watch/session.h"
+
+namespace plan::watch {
+
+class WriterSessions {
+ public:
+  using Run = std::function<SqlResult(const std::string& statements)>;
+
+  // `pid`: of the server. Sessions up to `last_other_id` are left alone.
+  WriterSessions(Run run, int pid, std::int64_t last_other_id);
+  ~WriterSessions();
+  WriterSessions(const WriterSessions&) = delete;
+  WriterSessions& operator=(const WriterSessions&) = delete;
+
+  void add_proxies(const std::set<std::string>& addresses) { proxies_.insert(addresses.begin(), addresses.end()); }
+
+  // Call these repeatedly. Each returns false if the server does not answer.
+  bool is_calm();     // no session has had long work for a moment
+  bool close_idle();  // true when none is left
+  bool close_all();
+
+  [[nodiscard]] const std::vector<AwaitedSession>& awaited() const { return awaited_; }
+
+ private:
+  using Clock = std::chrono::steady_clock;
+
+  struct Entry {
+    std::string account, peer, query_id;
+    bool sleeps = false;
+    std::chrono::milliseconds time{};  // in its present state
+  };
+  using Entries = std::map<std::int64_t, Entry>;
+  using Figures = std::map<std::int64_t, std::int64_t>;  // by session
+
+  std::optional<Entries> list();
+  std::optional<std::string> proxy_address(const std::string& host);
+  std::optional<Figures> read_figures(const char* query);
+  std::optional<Figures> read_locks();
+  bool run_locally(const std::string& statements);
+  void close_round(const ClientSockets& sockets, Entries& held, const Figures& transactions,
+                   std::chrono::milliseconds idle);
+
+  const Run run_;
+  const int pid_;
+  const std::int64_t last_other_id_;
+  std::set<std::string> proxies_;
+  std::map<std::string, std::set<std::string>> resolved_;
+  std::optional<bool> sees_locks_;
+  bool loaded_plugin_ = false;
+  Clock::time_point calm_since_ = Clock::now(), transactions_read_{};
+  std::optional<Clock::time_point> closing_since_;
+  std::map<std::int64_t, Clock::time_point> locked_since_;
+  std::vector<AwaitedSession> awaited_;
+  Topic unheld_;
+};
+
+}  // namespace plan::watch

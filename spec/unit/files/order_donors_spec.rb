@@ -1,0 +1,25 @@
+# frozen_string_literal: true
+
+require 'socket'
+require 'tempfile'
+
+RSpec.describe 'files/order-donors' do
+  # With a fake watcher on 127.0.0.1, and none on the other addresses
+  def order(donors, writer)
+    TCPServer.open('127.0.0.1', 0) do |port|
+      watcher = Thread.new { port.accept.tap(&:gets).<<("HTTP/1.1 200 OK\r\n\r\n#{writer}\r\n").close }
+      Tempfile.create do |unit|
+        File.write(unit, "ExecStart=galera-watch --health-port #{port.addr[1]}\n")
+        IO.popen([{ 'GALERA_WATCH_UNIT' => unit.path }, File.expand_path('../../../files/order-donors', __dir__),
+                  donors, 'gcomm://[::1],127.0.0.2,127.0.0.1:4567?pc.wait_prim=no'], &:read).chomp
+      end
+    ensure
+      watcher.kill.join
+    end
+  end
+
+  { %w[db1,db2,,db2 db1] => 'db2,db1,,db2', ['db10,db1,db2,', 'db1'] => 'db10,db2,db1,', %w[db1 db1] => '',
+    %w[db1,db2,,db3 db3] => '', ['db1,db2', 'Galera cluster node is synced.'] => '' }.each do |given, wanted|
+    it("makes #{wanted.inspect} of #{given}") { expect(order(*given)).to eq(wanted) }
+  end
+end
