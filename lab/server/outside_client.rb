@@ -1,9 +1,9 @@
 # frozen_string_literal: true
 
-# outside_client.rb OVERVIEW_URL ADDRESS...
+# outside_client.rb OVERVIEW_URL PROXY ADDRESS...
 #
-# Once a second it reads the cluster's health, and writes to each member with an ordinary account on a new connection.
-# It prints what happens as JSON lines until its input ends.
+# Once a second it reads the cluster's health, and writes through the proxy and to each member, with an ordinary
+# account on a new connection. It prints what happens as JSON lines until its input ends.
 
 require 'json'
 require 'mysql2'
@@ -40,8 +40,9 @@ def repeat
 end
 
 Thread.abort_on_exception = true
-url, *addresses = ARGV
+url, proxy, *addresses = ARGV
 repeat { health(URI(url)) }
+repeat { write(proxy).merge(proxied: true) }
 addresses.each { |address| repeat { write(address) } }
 $stdin.read
 exit!(0) # a thread may wait for a frozen server

@@ -11,8 +11,9 @@ module Lab
 
     attr_reader :failures
 
-    def initialize(proxy)
+    def initialize(proxy, *options)
       @proxy = proxy
+      @options = options
       @answers = 0
       @failures = []
     end
@@ -35,7 +36,7 @@ module Lab
     # The command line of a session that reads statements from its input, and ends at the first error
     def command
       [*@proxy.inside, 'mariadb', '--no-defaults', "--host=#{@proxy.address}", "--port=#{Haproxy::PORT}",
-       "--user=#{ACCOUNT}", '--connect-timeout=10', '--batch', '--skip-column-names', '--unbuffered']
+       "--user=#{ACCOUNT}", '--connect-timeout=10', '--batch', '--skip-column-names', '--unbuffered', *@options]
     end
 
     def to_s

@@ -1,5 +1,7 @@
 # frozen_string_literal: true
 
+require_relative 'module_fault'
+
 module Lab
   # One outage as it was drawn: what the cluster is busy with or what an administrator did before, who goes and how,
   # who comes back when, and what becomes of the orchestrator meanwhile.
@@ -62,6 +64,11 @@ module Lab
       groups.flatten
     end
 
+    # Every third outage begins with one, and they take turns.
+    def module_fault
+      ModuleFault::KINDS.keys.rotate(number / 3).first if (number % 3).zero?
+    end
+
     def habit?
       HABITS.include?(circumstance)
     end
@@ -106,8 +113,8 @@ module Lab
     def to_s
       gone = groups.map { |group| group.map { |departure| "#{departure.way} #{departure.name}" }.join(' + ') }
       back = returns.sort_by(&:last).map { |name, at| format('%<name>s %<at>.0f', name: name, at: at) }
-      "[#{setup}] #{[*about_circumstance, *gone].join(', then ')}; back: #{back.join(', ')} (wait #{wait})" \
-        "#{about_orchestrator}"
+      "[#{setup}] #{[*module_fault, *about_circumstance, *gone].join(', then ')}; back: #{back.join(', ')} " \
+        "(wait #{wait})#{about_orchestrator}"
     end
 
     private

@@ -35,6 +35,7 @@ module Lab
 
     def call
       @outage.setup.declare(@server.environment, wait: @outage.wait)
+      fail_module if @outage.module_fault
       @faults.with_spare_switches do
         @circumstance.prepare
         depart
@@ -54,6 +55,11 @@ module Lab
     end
 
     private
+
+    # For longer than the proxy's client may fail
+    def fail_module
+      ModuleFault.new(@outage.module_fault, @outage.setup.servers).during { sleep OutsideClient::LIMIT_SECONDS + 5 }
+    end
 
     def depart
       @server.stop_orchestrator if @outage.orchestrator == :down

@@ -1,5 +1,7 @@
 # frozen_string_literal: true
 
+require_relative 'proxy_host'
+
 module Lab
   # The settings of the cluster that some outages in a row happen to, drawn at random.
   class OutageSetup
@@ -39,7 +41,7 @@ module Lab
       settings = BINARY_LOGS.merge(settings) if binary_logs
       parameters = { 'wait' => wait, 'wsrep_sst_method' => transfer_method,
                      'override_options' => ({ 'mysqld' => settings } unless settings.empty?) }.compact
-      environment.write('cluster_size' => names.length, 'member_parameters' => parameters)
+      environment.write(ProxyHost::VALUES.merge('cluster_size' => names.length, 'member_parameters' => parameters))
       environment.write_node(Settings.certname(arbitrator), 'arbitrator' => true) if arbitrator
     end
 

@@ -43,11 +43,10 @@ module Lab
       FileUtils.rm_rf(log_dir)
       FileUtils.mkdir_p(log_dir)
       Shell.say "seed #{@seed}, logs in #{log_dir}"
-      rows = @plan.map do |outage|
-        judge(outage).tap do |row|
-          Shell.puts_locked(line(row))
-          keep_journals(outage) if (@spoilt = row[:complaints] != [])
-        end
+      @cluster.choose_platforms({}) # the HAProxy of Debian 11 is too old
+      rows = ProxyHost.provide(@cluster, %w[proxy1]) do |hosts|
+        @proxy = hosts.first
+        @plan.map { |outage| judge_and_report(outage) }
       end
       Shell.puts_locked(summary(rows))
       rows
@@ -67,6 +66,13 @@ module Lab
     def deal(circumstances, number)
       deck, card = (number - 1).divmod(circumstances.length)
       circumstances.shuffle(random: random('circumstances', deck))[card]
+    end
+
+    def judge_and_report(outage)
+      judge(outage).tap do |row|
+        Shell.puts_locked(line(row))
+        keep_journals(outage) if (@spoilt = row[:complaints] != [])
+      end
     end
 
     def judge(outage)
@@ -92,8 +98,14 @@ module Lab
       declare
       saved = SavedCluster.new(@cluster, @setup.names)
       saved.exist? ? saved.restore { declare } : form(outage, saved)
+      update_proxy
       [@cluster.server.machine, *@cluster.members].each(&:sync) # Puppet does not sync all of its own files
       @workload = Workload.new(@setup.servers, random: random('workload', outage.number))
+    end
+
+    def update_proxy
+      @cluster.server.apply_own_catalog unless @cluster.server.up_to_date?
+      raise Error, 'the agent run on the proxy has failed' unless AgentRun.new(@proxy.machine, shown: false).call.ok?
     end
 
     def form(outage, saved)
@@ -116,8 +128,9 @@ module Lab
 
     def watch_from_outside(outage)
       row = nil
-      client = OutsideClient.watch(@setup.servers, log_file(outage, 'client.jsonl')) { row = happen(outage) }
-      row.merge(complaints: row[:complaints] + client.complaints, misled: client.falsely_healthy_seconds)
+      client = OutsideClient.watch(@setup.servers, @proxy, log_file(outage, 'client.jsonl')) { row = happen(outage) }
+      row.merge(complaints: row[:complaints] + client.complaints, misled: client.falsely_healthy_seconds,
+                lag: client.proxy_lag_seconds)
     end
 
     def happen(outage)
@@ -254,8 +267,9 @@ module Lab
       back = row[:seconds] ? format('whole in %<seconds>.1f s', seconds: row[:seconds]) : 'never whole'
       steps = row[:steps].empty? ? 'nothing' : row[:steps].join(', ')
       format('%<head>s %<back>s, bootstraps %<bootstraps>d, transactions %<rows>d, gap %<gap>.1f s, ' \
-             'falsely healthy %<misled>.0f s, operator: %<steps>s; %<verdict>s',
-             head: head, back: back, steps: steps, verdict: verdict, **row.slice(:bootstraps, :rows, :gap, :misled))
+             'falsely healthy %<misled>.0f s, proxy behind %<lag>.0f s, operator: %<steps>s; %<verdict>s',
+             head: head, back: back, steps: steps, verdict: verdict,
+             **row.slice(:bootstraps, :rows, :gap, :misled, :lag))
     end
 
     def summary(rows)
@@ -270,7 +284,8 @@ module Lab
     end
 
     def misled_line(rows)
-      "a good status without a write: #{rows.map { |row| row[:misled] }.max.to_f.round(1)} s at most"
+      "a good status without a write: #{rows.map { |row| row[:misled] }.max.to_f.round(1)} s at most; " \
+        "direct writes without one through the proxy: #{rows.map { |row| row[:lag] }.max.to_f.round(1)} s at most"
     end
 
     def times_line(what, rows)

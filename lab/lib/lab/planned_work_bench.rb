@@ -18,19 +18,20 @@ module Lab
       'systemctl' => 'systemctl restart, one after the other',
       'kill' => 'kill -9 of the writer'
     }.freeze
-    IDLE_TRANSACTIONS = 4000
-    WARM_TRANSACTIONS = 1000
+    ROUNDS = { 'switchover' => 20, 'restart' => 3, 'systemctl' => 3 }.freeze
+    # No stale read, deadlock or cut transaction is allowed in these.
+    FAULTLESS = %w[idle reload switchover restart reboot upgrade].freeze
+    KINDS = (PooledClients::KINDS.keys - ['no pause']).freeze
 
-    # `lifetimes`: see PooledClients
-    def initialize(work:, lifetimes:, handover_timeout: nil)
+    # `rounds`: at most
+    def initialize(work:, rounds:, handover_timeout: nil)
       super('planned-work')
-      @work = work
-      @lifetimes = lifetimes
+      @work = work.to_h { |name| [name, [ROUNDS.fetch(name, 1), rounds].min] }
       @handover_timeout = handover_timeout
     end
 
     def run
-      PooledClients.check_installed
+      PooledClients.install_all
       super
     end
 
@@ -42,21 +43,10 @@ module Lab
       with_proxies do
         start_proxies
         offer_newer_package if @work.include?('upgrade')
-        expect Status.query(member(1), PooledClients::SCHEMA), 'the tables could not be created'
-        @lifetimes.each { |lifetime| measure_with(lifetime) }
+        with_clients(KINDS) { @work.each { |name, rounds| rounds.times { (@results[name] ||= []) << period(name) } } }
       end
       expect_whole
-    end
-
-    def measure_with(lifetime)
-      work = lifetime == @lifetimes.first ? @work : @work - ['upgrade'] # there is only one newer package
-      before = orders(member(1))
-      @clients = PooledClients.new(proxies, lifetime: lifetime, log: File.join(log_dir, "clients-#{lifetime}.log"))
-      @clients.keep do
-        work.each { |name| @results[[name, lifetime]] = period(name) }
-        only_writer
-      end
-      expect_all_orders(before + @clients.committed)
+      @results.slice(*FAULTLESS).each { |name, rounds| expect rounds.inject(:+).faults.empty?, "faults in #{name}" }
     end
 
     def values(parameters = {})
@@ -66,31 +56,12 @@ module Lab
 
     # A period ends when the clients have worked for a while after the last member is back.
     def period(name)
-      @writer = only_writer
+      @writer = await_writer
+      @earlier = ClientRequests.new([])
       before = database_pids
-      began = Shell.now
       Shell.step(WORK.fetch(name)) { send("by_#{name}") }
-      seconds = Shell.now - began
-      wait_for_orders(WARM_TRANSACTIONS)
-      result = @clients.end_period.merge('seconds' => seconds, 'load' => File.read('/proc/loadavg').to_f)
-      result['failover'] = failover_seconds(result) if name == 'kill'
       expect_restarted_by_turns(before) if %w[restart upgrade systemctl].include?(name)
-      result.tap { note result.to_s }
-    end
-
-    # Between two periods, the clients of both proxies must commit on one member.
-    def only_writer
-      wait_for_orders(WARM_TRANSACTIONS)
-      routes = @clients.end_period['first_commits'].keys.map(&:split)
-      expect routes.size == proxies.size && routes.map(&:last).uniq.one?, "the proxies do not agree: #{routes}"
-      cluster.member(routes.first.last)
-    end
-
-    # From Galera's new Primary component to the first commit through the slower proxy
-    def failover_seconds(result)
-      route, time = result['first_commits'].reject { |one, _| one.end_with?(@writer.certname) }.max_by(&:last)
-      journal = cluster.member(route.split.last).run('journalctl', '-u', Settings::MARIADB_UNIT, '--output=short-unix')
-      (time / 1000.0) - journal.lines.grep(/New COMPONENT: primary = yes.*memb_num = 2/).last.to_f
+      (@earlier + @clients.end_period).tap { |requests| note requests.to_s }
     end
 
     def by_reload
@@ -103,9 +74,6 @@ module Lab
 
     def by_switchover
       planned('switchover', '--yes')
-      Shell.wait_until("the clients to leave #{@writer.name}", seconds: REPAIR_SECONDS, every: 1) do
-        Status.query(@writer, "SELECT COUNT(*) FROM information_schema.PROCESSLIST WHERE DB = 'pool'").to_i.zero?
-      end
     end
 
     def by_kill
@@ -115,7 +83,7 @@ module Lab
     end
 
     def by_idle
-      wait_for_orders(IDLE_TRANSACTIONS)
+      5.times { @earlier += @clients.end_period }
     end
 
     def by_restart
@@ -140,27 +108,12 @@ module Lab
       cluster.members.each do |machine|
         machine.run('systemctl', 'restart', Settings::MARIADB_UNIT)
         wait_until_restored
-        wait_for_orders(WARM_TRANSACTIONS)
+        @earlier += @clients.end_period
       end
     end
 
-    def orders(machine)
-      Integer(Status.query(machine, 'SET wsrep_sync_wait = 1; SELECT SUM(orders) FROM pool.accounts'))
-    end
-
-    def wait_for_orders(count)
-      wanted = orders(member(1)) + count
-      Shell.wait_until("#{count} transactions", seconds: REPAIR_SECONDS, every: 1) { orders(member(1)) >= wanted }
-    end
-
-    def expect_all_orders(acknowledged)
-      counts = cluster.members.map { |machine| orders(machine) }
-      expect counts.uniq.size == 1 && counts.first >= acknowledged,
-             "#{acknowledged} transactions were acknowledged, but the members have #{counts}"
-    end
-
     def table
-      PlannedWorkTable.lines(@results.transform_keys { |name, lifetime| [WORK.fetch(name), lifetime] })
+      PlannedWorkTable.lines(@results.transform_keys { |name| WORK.fetch(name) })
     end
   end
 end

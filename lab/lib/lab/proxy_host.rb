@@ -15,11 +15,12 @@ module Lab
     attr_reader :machine
 
     # Yields new machines that can install HAProxy, and removes them afterwards.
-    def self.provide(cluster)
-      hosts = NAMES.map { |name| new(Machine.new(name)) }
-      cluster.renew(NAMES)
+    def self.provide(cluster, names = NAMES)
+      hosts = names.map { |name| new(Machine.new(name)) }
+      cluster.renew(names)
       yield hosts.each(&:offer_packages)
     ensure
+      hosts.each(&:sign_off)
       cluster.remove(hosts.map(&:machine).select(&:exist?))
     end
 
@@ -40,11 +41,16 @@ module Lab
       machine.run('systemctl', verb, UNIT)
     end
 
+    # As `ensure => absent` does, so that the status does not miss it.
+    def sign_off
+      machine.try('sh', '-c', "systemctl stop #{UNIT}; #{UNIT}-helper sign-off") if machine.running?
+    end
+
     def offer_packages
       platform = machine.platform
       installed = Roots.provide([platform.name]).fetch(platform.name)
-      packages = DebianPackages.once("#{installed}-haproxy", installed: installed, from: platform,
-                                                             command: %w[install haproxy])
+      packages = DebianPackages.once("#{installed}-proxy", installed: installed, from: platform,
+                                                           command: %w[install haproxy socat])
       Shell.run('cp', '-rT', packages, File.join(machine.disk, '/srv/haproxy'))
       machine.write('/etc/apt/sources.list', "deb [trusted=yes] file:/srv/haproxy ./\n")
       machine.run('apt-get', '-qq', 'update')

@@ -68,6 +68,7 @@ Lab::Scenario.define 'settings-lock-out', 'settings that lock clients out reach 
     as_root(member(1), "CREATE USER app@'%' IDENTIFIED BY 'lab'")
     restarted = expect_taken_back('init_connect', 'SET NAMES utf8mb4 COLLATE no_such_collation')
     expect restarted.empty?, "#{restarted} was restarted for a dynamic setting"
+    expect_taken_back('require_secure_transport', 'ON') # the servers have no certificate
     restarted = expect_taken_back('bind-address', '127.0.0.1')
     expect restarted.one?, "not one member was restarted, but #{restarted}"
 

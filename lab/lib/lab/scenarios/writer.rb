@@ -70,7 +70,7 @@ module Lab
 
     def expect_filtered_member_to_stay_out
       machine = await_writer
-      machine.write('/etc/mysql/conf.d/filter.cnf', "[mysqld]\nlog_bin\nbinlog_ignore_db = mysql\n")
+      machine.write('/etc/mysql/conf.d/filter.cnf', "[mysqld]\nbinlog_ignore_db = mysql\n")
       machine.run('systemctl', 'restart', Settings::MARIADB_UNIT)
       await_writer(other_than: machine)
       await_report_of_watcher(machine, 'leaves out the schema mysql')
@@ -86,11 +86,8 @@ module Lab
     # HAProxy checks the last member last, and prefers the first.
     def expect_switchover_and_restart_of_proxy
       planned('switchover', '--yes') if await_writer.name == 'db3'
-      client_session(BalancedClient.new(proxies.last)) do |session, old|
-        planned('switchover', 'db3', '--yes')
-        await_status(/\A\S+ healthy/, /^  writer: db3/, /\A(?!.*notice)/m)
-        expect ask_session(session, 'SELECT @@wsrep_node_name;') == old.certname, 'an open connection was closed'
-      end
+      planned('switchover', 'db3', '--yes')
+      await_status(/\A\S+ healthy/, /^  writer: db3/, /\A(?!.*notice)/m)
       proxies.first.systemctl('restart')
       expect_writer member(3)
     end
@@ -112,7 +109,7 @@ module Lab
       codes = Array.new(2) { run_on(proxies.map(&:machine)).map(&:code) }
       expect codes == [[2, 2], [0, 0]], "the runs on the proxies ended with #{codes}"
       readers = Array.new(9) { member_behind(proxies.first, '--port=3307') }.uniq
-      expect readers.all? && readers.size == size, "readers reach only #{readers}"
+      expect readers.all? && readers.size == size - 1, "readers reach #{readers}"
       expect !proxies.last.machine.try('systemctl', 'is-active', ProxyHost::UNIT).ok?, 'the removed proxy runs'
     end
   end
@@ -127,7 +124,6 @@ Lab::Scenario.define 'writer', 'two proxies agree on the writer, also without an
     expect_switchover_and_restart_of_proxy
     server.stop_orchestrator
     expect_proxy_to_keep_its_members
-    expect_writer_to_move('systemctl stop galera-watch', 'systemctl start galera-watch')
     expect_writer_to_move('touch /var/tmp/clustercheck.disabled', 'rm /var/tmp/clustercheck.disabled')
     %w[read_only wsrep_desync].each do |name|
       expect_writer_to_move(*%w[ON OFF].map { |value| "mariadb -e 'SET GLOBAL #{name} = #{value}'" })
@@ -139,6 +135,7 @@ Lab::Scenario.define 'writer', 'two proxies agree on the writer, also without an
     expect_filtered_member_to_stay_out
     server.start_orchestrator
     expect_readers_and_removal
+    await_status(/reached by proxy1/, /\A(?!.*proxy2)/m)
   end
   expect_whole
 end

@@ -1,0 +1,152 @@
+# frozen_string_literal: true
+
+require_relative '../earlier_release'
+require_relative '../pooled_clients'
+require_relative '../proxy_host'
+
+# What applications notice when the writer moves by plan.
+module Lab
+  # What these have in common.
+  class Scenario
+    PROXIED = ProxyHost::VALUES.merge('proxy_parameters' => { 'read_bind' => '*:3307' }).freeze
+    MIGRATION_SECONDS = 180
+
+    private
+
+    def behind_proxies
+      formed_cluster
+      change(PROXIED)
+      with_proxies do
+        start_proxies
+        yield
+      end
+      expect_whole
+    end
+
+    def with_clients(kinds = ['ActiveRecord', 'no pool'], &block)
+      expect Status.query(member(1), PooledClients::SCHEMA), 'the tables could not be created'
+      @clients = PooledClients.new(proxies, kinds, log: File.join(log_dir, 'clients.log'))
+      @clients.keep(&block)
+      counts = cluster.members.map do |machine|
+        Integer(Status.query(machine, 'SET wsrep_sync_wait = 1; SELECT SUM(orders) FROM pool.accounts'))
+      end
+      expect counts.min >= @clients.committed, "#{@clients.committed} were acknowledged, but the members have #{counts}"
+    end
+
+    # Since the last such call
+    def expect_no_faults
+      @clients.end_period.tap do |requests|
+        note requests.to_s
+        expect requests.faults.empty?, "clients had #{requests.faults}"
+      end
+    end
+
+    def expect_unnoticed
+      requests = expect_no_faults
+      expect requests.counts.keys == [:done] && requests.members.one?, "clients failed, or moved: #{requests.members}"
+    end
+
+    # `options`: of the program mariadb
+    def application_session(statements, *options, &block)
+      client = BalancedClient.new(proxies.first, '--user=pooled', '--database=pool', *options)
+      client_session(client, statements, &block)
+    end
+
+    def expect_session(session, what)
+      answer = ask_session(session, 'SELECT 1;')
+      expect answer == '1', "#{what} was closed: #{answer}"
+    end
+
+    # The reader's member becomes the writer, and hands over again.
+    def expect_switchovers_to_spare_others
+      old = await_writer
+      application_session('', '--port=3307') do |reading, reader|
+        application_session('START TRANSACTION WITH CONSISTENT SNAPSHOT;', "--host=#{old.address}") do |direct, _|
+          expect reader.name != old.name, 'the read port leads to the writer'
+          [reader, old].each { |successor| expect_switchover_to(successor) }
+          expect_session(reading, 'a session of the read port')
+          expect_session(direct, 'a direct session')
+        end
+      end
+    end
+
+    def expect_switchover_to(successor)
+      proxies.last.systemctl('reload')
+      planned('switchover', successor.certname, '--yes')
+      expect_writer successor
+      expect_no_faults
+      expect @clients.end_period.members == [successor.certname], 'clients are left on the old writer'
+    end
+
+    def expect_switchover_to_wait_for(work, statements)
+      application_session(statements) do |session, _|
+        said = planned('switchover', '--max-wait', '5s', '--yes', exit_code: 1)
+        expect said.match?(/for a #{work} of pooled@proxy1.*stays the writer/m), "it does not name the #{work}: #{said}"
+        expect_session(session, "a session with a #{work}")
+        expect_unnoticed
+        yield session if block_given?
+      end
+    end
+
+    # Yields when it has begun.
+    def expect_migration_to_finish
+      command = [*proxies.first.inside, RbConfig.ruby, File.join(Settings.project_dir, 'lab/server/migration.rb'),
+                 proxies.first.address, MIGRATION_SECONDS.to_s]
+      output = IO.popen(command, err: %i[child out]) do |migration|
+        first = migration.gets
+        yield
+        "#{first}#{migration.read}"
+      end
+      expect Process.last_status.success?, "the migration has failed: #{output}"
+      note output[/migrated \S+/]
+    end
+
+    def upgrade_under_load(order)
+      server.install_module(Release.find)
+      generate_types('production')
+      order.each do |machines|
+        expect_databases_untouched { expect_ok run_on(machines) }
+        expect_unnoticed
+      end
+      planned('switchover', '--yes')
+      expect_no_faults
+      await_status(/\A\S+ healthy/, /reached by proxy1\S+ proxy2/)
+    end
+  end
+
+  Scenario.define 'switchover-under-load', 'pools behind two proxies: no stale read, no deadlock, no transaction cut' do
+    behind_proxies { with_clients(['ActiveRecord', 'no pool', 'no pause']) { expect_switchovers_to_spare_others } }
+    expect_everywhere "SELECT COUNT(*) FROM information_schema.PLUGINS WHERE PLUGIN_NAME LIKE 'metadata%'", /\A0\z/
+  end
+
+  Scenario.define 'switchover-waits', 'a migration of three minutes survives; long work is cut only on request' do
+    behind_proxies do
+      with_clients do
+        expect_switchover_to_wait_for('lock', 'CREATE TABLE jobs (id INT PRIMARY KEY); LOCK TABLES jobs READ;')
+        expect_switchover_to_wait_for('transaction', 'BEGIN; INSERT INTO jobs VALUES (1);') do |session|
+          planned('switchover', '--cut', '--yes')
+          expect ask_session(session, 'COMMIT; SELECT 1;') != '1', 'the transaction has outlasted --cut'
+        end
+        expect_no_faults
+        expect_migration_to_finish { note planned('switchover', '--yes').lines.uniq.join }
+        expect expect_no_faults.members.size == 2, 'the writer has not moved once'
+      end
+    end
+  end
+
+  %w[members proxies].each do |first|
+    Scenario.define "upgrade-#{first}-first", 'a 0.4.0 cluster with proxies gets this release: no client notices' do
+      server.install_module(EarlierRelease.find('712d313'))
+      generate_types('production')
+      fresh_cluster(ProxyHost::VALUES)
+      self.class.spoilt = true
+      with_proxies do
+        start_proxies
+        order = [cluster.members, [server.machine], proxies.map(&:machine)]
+        with_clients { upgrade_under_load(first == 'members' ? order : order.reverse) }
+      end
+    ensure
+      server.install_module(Release.find)
+    end
+  end
+end
