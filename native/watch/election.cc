@@ -112,7 +112,7 @@ bool Election::clients_have_left(const Input& input, bool forced, Time now) {
   const bool quiet = input.only_proxies || now >= std::min(last_write_ + kQuiet, role_since_ + handover_timeout_);
   // A client that is disconnected too early would be sent here again.
   if (!input.proxies.any() || (!input.proxies.route_here && probes_.close_sessions(false))) return quiet;
-  if (now < role_since_ + std::max(handover_timeout_, kMinClosingTime)) return false;
+  if (now < role_since_ + (forced ? kMinClosingTime : std::max(handover_timeout_, kMinClosingTime))) return false;
   if (forced) {
     probes_.close_sessions(true);
   } else {

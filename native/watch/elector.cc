@@ -73,6 +73,7 @@ Election::Input Elector::checks() const {
   const auto now = Clock::now();
   Election::Input input{.row = {}, .self = {}, .checked = pace_.at(now), .proxies = proxies_.view(now)};
   input.only_proxies = input.proxies.any() && other_pace_.at(now) != Checked::steadily;
+  input.proxies.cut_off &= input.only_proxies;
   if (input.proxies.cut_off) input.checked = Checked::never;
   return input;
 }
@@ -80,12 +81,13 @@ Election::Input Elector::checks() const {
 std::string Elector::proxy_state(const Member& member, const Availability& general) const {
   if (member.fitness == Fitness::unknown) return "unknown";
   const std::string readers = "/" + std::string(member.seen ? reader_access(*member.seen, general) : "closed");
-  if (member.fitness == Fitness::unfit) return "unfit" + readers;
+  const bool has_left = member.fitness == Fitness::leaving && role_ != Role::writer && role_ != Role::leaving;
+  if (member.fitness == Fitness::unfit || has_left) return "unfit" + readers;
   if (!role_ || !error_.empty() || Clock::now() > stepped_ + kUntilFailure) return "unknown";
   if (role_ == Role::writer) return "writer" + readers;
   if (role_ == Role::claiming) return "claiming" + readers;
   if (role_ == Role::leaving) return "leaving/keep";
-  return (member.fitness == Fitness::leaving ? "unfit" : "standby") + readers;
+  return "standby" + readers;
 }
 
 Availability Elector::answer_load_balancer(const Member& member, const Availability& general) const {
@@ -112,7 +114,9 @@ Availability Elector::answer_member(Fitness fitness) {
   const std::lock_guard lock(mutex_);
   activate();
   const Role role = current(role_, fitness);
-  const bool holds = role == Role::claiming || role == Role::writer || role == Role::leaving;
+  // Proxies keep a writer that cannot be checked by themselves, and a forced switchover must be able to move it.
+  const bool abstains = fitness == Fitness::unknown && checks().only_proxies;
+  const bool holds = !abstains && (role == Role::claiming || role == Role::writer || role == Role::leaving);
   return {holds, holds ? "Confirmed." : "Not confirmed."};
 }
 
@@ -155,7 +159,7 @@ Status Elector::step(const Member& member, Election::Input input) {
   // An unfit writer still closes its sessions when it has a successor.
   const bool has_sessions = term_.is_open() && member.seen && member.seen->answer.cluster_status == "Primary";
   if (member.fitness == Fitness::unknown || (member.fitness == Fitness::unfit && !has_sessions)) {
-    election_.step_without_row(member.fitness);
+    election_.step_without_row(input.proxies.route_elsewhere ? Fitness::unfit : member.fitness);
     return Done{};
   }
   input.fitness = member.fitness;

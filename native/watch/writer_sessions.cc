@@ -39,20 +39,8 @@ std::chrono::milliseconds idle_limit(std::chrono::steady_clock::duration closing
 
 }  // namespace
 
-WriterSessions::WriterSessions(Run run, int pid, std::int64_t last_other_id)
-    : run_(std::move(run)), pid_(pid), last_other_id_(last_other_id) {}
-
-// A plugin that only this member has would make an operator's INSTALL PLUGIN fail here.
-WriterSessions::~WriterSessions() {
-  if (loaded_plugin_) run_locally("UNINSTALL PLUGIN IF EXISTS metadata_lock_info");
-}
-
-bool WriterSessions::run_locally(const std::string& statements) {
-  const SqlResult result = run_("SET SESSION wsrep_on = OFF, sql_log_bin = 0; " + statements);
-  run_("SET SESSION sql_log_bin = 1; SET SESSION wsrep_on = ON");
-  if (!result.ok()) say(Level::warning, "cannot load or unload the plugin metadata_lock_info: " + result.message);
-  return result.ok();
-}
+WriterSessions::WriterSessions(RunSql run, LockPlugin& plugin, int pid, std::int64_t last_other_id)
+    : run_(std::move(run)), plugin_(plugin), pid_(pid), last_other_id_(last_other_id) {}
 
 std::optional<WriterSessions::Figures> WriterSessions::read_figures(const char* query) {
   const SqlResult result = run_(query);
@@ -64,15 +52,9 @@ std::optional<WriterSessions::Figures> WriterSessions::read_figures(const char* 
 
 // Without the plugin, only InnoDB's transactions protect a session.
 std::optional<WriterSessions::Figures> WriterSessions::read_locks() {
-  if (sees_locks_ == false) return Figures{};
+  if (!sees_locks_) return Figures{};
   auto locks = read_figures(kLockHolders);
-  if (locks) {
-    sees_locks_ = true;
-  } else {
-    loaded_plugin_ |= run_locally("INSTALL PLUGIN metadata_lock_info SONAME 'metadata_lock_info';"
-                                  " DELETE FROM mysql.plugin WHERE name = 'metadata_lock_info'");
-    sees_locks_ = sees_locks_.value_or(loaded_plugin_);
-  }
+  if (!locks) sees_locks_ = plugin_.load();
   return locks;
 }
 
@@ -152,7 +134,7 @@ bool WriterSessions::close_idle() {
   // A client that never pauses is let through statement by statement, until it is between two transactions. A dump
   // has a transaction without locks.
   std::erase_if(*transactions, [](const auto& one) { return one.second < 2; });
-  while (all && sees_locks_ == true && !held->empty() && Clock::now() < transactions_read_ + kClosingSlice) {
+  while (all && sees_locks_ && !held->empty() && Clock::now() < transactions_read_ + kClosingSlice) {
     close_round(sockets, *held, *transactions, idle);
   }
   return false;
@@ -186,7 +168,7 @@ bool WriterSessions::close_all() {
   if (!entries || entries->empty()) return entries.has_value();
   say(Level::warning, "cutting " + std::to_string(entries->size()) + " sessions of the writer's port");
   for (const auto& [id, entry] : *entries) run_("KILL CONNECTION " + std::to_string(id));
-  return false;
+  return true;
 }
 
 }  // namespace plan::watch

@@ -7,7 +7,6 @@
 
 #include <chrono>
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -15,6 +14,7 @@
 #include <vector>
 
 #include "watch/client_sockets.h"
+#include "watch/lock_plugin.h"
 #include "watch/log.h"
 #include "watch/seen.h"
 #include "watch/session.h"
@@ -23,13 +23,8 @@ namespace plan::watch {
 
 class WriterSessions {
  public:
-  using Run = std::function<SqlResult(const std::string& statements)>;
-
   // `pid`: of the server. Sessions up to `last_other_id` are left alone.
-  WriterSessions(Run run, int pid, std::int64_t last_other_id);
-  ~WriterSessions();
-  WriterSessions(const WriterSessions&) = delete;
-  WriterSessions& operator=(const WriterSessions&) = delete;
+  WriterSessions(RunSql run, LockPlugin& plugin, int pid, std::int64_t last_other_id);
 
   void add_proxies(const std::set<std::string>& addresses) { proxies_.insert(addresses.begin(), addresses.end()); }
 
@@ -55,17 +50,16 @@ class WriterSessions {
   std::optional<std::string> proxy_address(const std::string& host);
   std::optional<Figures> read_figures(const char* query);
   std::optional<Figures> read_locks();
-  bool run_locally(const std::string& statements);
   void close_round(const ClientSockets& sockets, Entries& held, const Figures& transactions,
                    std::chrono::milliseconds idle);
 
-  const Run run_;
+  const RunSql run_;
+  LockPlugin& plugin_;
   const int pid_;
   const std::int64_t last_other_id_;
   std::set<std::string> proxies_;
   std::map<std::string, std::set<std::string>> resolved_;
-  std::optional<bool> sees_locks_;
-  bool loaded_plugin_ = false;
+  bool sees_locks_ = true;
   Clock::time_point calm_since_ = Clock::now(), transactions_read_{};
   std::optional<Clock::time_point> closing_since_;
   std::map<std::int64_t, Clock::time_point> locked_since_;

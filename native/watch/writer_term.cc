@@ -5,7 +5,7 @@
 
 namespace plan::watch {
 
-WriterTerm::WriterTerm(std::string file, WriterSessions::Run run) : file_(std::move(file)), run_(std::move(run)) {
+WriterTerm::WriterTerm(std::string file, RunSql run) : file_(std::move(file)), run_(std::move(run)) {
   std::ifstream saved(file_);
   open_ = static_cast<bool>(saved >> pid_ >> last_other_id_);
   for (std::string address; saved >> address;) proxies_.insert(address);
@@ -49,11 +49,15 @@ void WriterTerm::follow(const Election& election, const Election::Input& input,
     // After a reload, the old process of a proxy does not close its sessions itself.
     if (proxies_.empty() || sessions().close_all()) set_open(false);
   }
-  if (!election.hands_over()) sessions_.reset();
+  // Before the row is vacated, since the server may stop then.
+  if (!election.hands_over() || !open_) {
+    sessions_.reset();
+    plugin_.unload();
+  }
 }
 
 WriterSessions& WriterTerm::sessions() {
-  if (!sessions_) sessions_.emplace(run_, pid_, last_other_id_);
+  if (!sessions_) sessions_.emplace(run_, plugin_, pid_, last_other_id_);
   sessions_->add_proxies(proxies_);
   return *sessions_;
 }

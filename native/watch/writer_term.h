@@ -14,7 +14,7 @@ namespace plan::watch {
 
 class WriterTerm {
  public:
-  WriterTerm(std::string file, WriterSessions::Run run);
+  WriterTerm(std::string file, RunSql run);
 
   // Before each step of the election. `pid`: of the server; 0 if that is unknown.
   void prepare(int pid, const ProxyView& proxies);
@@ -29,7 +29,8 @@ class WriterTerm {
   void set_open(bool open);
 
   const std::string file_;
-  const WriterSessions::Run run_;
+  const RunSql run_;
+  LockPlugin plugin_{run_, file_ + ".plugin"};
   int pid_ = 0;
   std::int64_t last_other_id_ = 0;
   bool open_ = false;

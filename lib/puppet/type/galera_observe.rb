@@ -54,6 +54,7 @@ Puppet::Type.newtype(:galera_observe) do
     | `needs_upgrade` | whether the server answers, and has to run or finish `mariadb-upgrade` |
     | `read_only`, `weight` | `read_only` and `pc.weight` of a Primary server; else undef |
     | `client_refusal` | why a Synced server that has served an ordinary client before is not seen to serve one now |
+    | `client_unknown` | whether that is only because the probe has no result |
     | `events` | the scheduled events that a Primary server runs; undef if its scheduler is off |
     | `files` | those of the parameter `files` that exist, each with the time of its last change |
     | `drained` | whether `galera_drain` has begun a drain that has not been ended |

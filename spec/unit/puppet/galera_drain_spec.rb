@@ -58,8 +58,8 @@ RSpec.describe 'galera_drain' do
       allow(PuppetX::Galera::WatcherReport).to receive(:all).and_return([report])
       allow(server).to receive(:execute).with(/offered = 2/, anything) { report.clear }
       expect(Puppet).to receive(:notice).once.with('the handover waits for a lock of app@a (session 7)')
-      expect([outcome(timeout: 40)['drained'], waited]).to eq([true, 40])
-      expect(sessions).not_to have_received(:close_idle)
+      expect([outcome(timeout: 40)['drained'], waited]).to eq([true, 40.25])
+      expect(sessions).to have_received(:close_idle).once
     end
 
     it 'runs the hook after the marker is written, with the names of the member' do

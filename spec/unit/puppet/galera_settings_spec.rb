@@ -48,7 +48,8 @@ RSpec.describe 'galera_settings' do
     before do
       Puppet::Type.type(:galera_settings).provider(:mariadb)
       duties = instance_double(PuppetX::Galera::Duties)
-      allow(duties).to receive(:client_refusal) { 'it fails' if server.values['init_connect'] == 'typo' }
+      refused = PuppetX::Galera::ClientProbe.new('refused', 'it fails')
+      allow(duties).to receive(:failed_probe) { refused if server.values['init_connect'] == 'typo' }
       allow(PuppetX::Galera::Duties).to receive(:new).and_return(duties)
     end
 

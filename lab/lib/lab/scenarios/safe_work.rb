@@ -68,7 +68,12 @@ Lab::Scenario.define 'settings-lock-out', 'settings that lock clients out reach 
     as_root(member(1), "CREATE USER app@'%' IDENTIFIED BY 'lab'")
     restarted = expect_taken_back('init_connect', 'SET NAMES utf8mb4 COLLATE no_such_collation')
     expect restarted.empty?, "#{restarted} was restarted for a dynamic setting"
-    expect_taken_back('require_secure_transport', 'ON') # the servers have no certificate
+    expect_taken_back('require_secure_transport', 'TRUE') # the servers have no certificate
+    Lab::ModuleFault.new(:locked_probe, cluster.members).during do
+      change_options('mysqld' => { 'wait_timeout' => 600 })
+      expect_databases_untouched { run_together }
+      expect_everywhere 'SELECT @@GLOBAL.wait_timeout', /\A28800\z/
+    end
     restarted = expect_taken_back('bind-address', '127.0.0.1')
     expect restarted.one?, "not one member was restarted, but #{restarted}"
 

@@ -58,17 +58,17 @@ Puppet::Type.type(:galera_settings).provide(:mariadb) do
   end
 
   def locks_clients_out?
-    @lockout = client_refusal if resource.probe? && @change.in_effect?
+    @lockout = failed_probe&.reason if resource.probe? && @change.in_effect?
     !@lockout.nil?
   end
 
-  def client_refusal
-    PuppetX::Galera::Duties.new(unit: unit, server: server).client_refusal
+  def failed_probe
+    PuppetX::Galera::Duties.new(unit: unit, server: server).failed_probe
   end
 
   def revert
     @change.revert
-    @reverted = { 'applied' => false, 'lockout' => @lockout, 'restored' => client_refusal.nil? }
+    @reverted = { 'applied' => false, 'lockout' => @lockout, 'restored' => !failed_probe&.refused? }
     raise Puppet::Error, 'the server refused clients with the changed settings, ' \
                          "#{@reverted['restored'] ? 'and has its old values again' : 'and needs a restart'}"
   end

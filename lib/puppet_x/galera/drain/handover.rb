@@ -68,12 +68,10 @@ module PuppetX
           @awaited = text
         end
 
-        # Unlike the stop, this cuts only the long work.
+        # Unlike the stop, this cuts only the long work. It is repeated because a watcher of 0.4.0 may clear the flag.
         def force_handover
-          WriterRow.new(@server, FORCED_HANDOVER_SECONDS).force_handover
-          wait(FORCED_HANDOVER_SECONDS) { unfinished_handover }
-        rescue Puppet::Error => e
-          Puppet.warning("cannot force the handover: #{e.message}")
+          row = WriterRow.new(@server, FORCED_HANDOVER_SECONDS)
+          wait(FORCED_HANDOVER_SECONDS) { unfinished_handover&.tap { row.force_handover } || remaining_clients(1) }
         end
 
         def wait(timeout = @timeout)

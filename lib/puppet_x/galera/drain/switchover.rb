@@ -26,8 +26,7 @@ module PuppetX
       def call
         deadline = Command.monotonic + @seconds
         await_schema_change(@cut ? deadline + HANDOVER_SECONDS : deadline)
-        @row.request_handover
-        own, writer = await_outcome(deadline) || settle
+        own, writer = request(deadline)
         raise Puppet::Error, "it could not take over, and #{writer} is the writer; #{ADVICE}" unless own
 
         { 'writer' => writer }
@@ -43,6 +42,14 @@ module PuppetX
           @progress.call('waiting for a schema change to end')
           Kernel.sleep(POLL)
         end
+      end
+
+      # A request that stayed in the row would move the writer at some later time.
+      def request(deadline)
+        @row.request_handover
+        await_outcome(deadline) || settle
+      ensure
+        @row.withdraw_request
       end
 
       def await_outcome(deadline)

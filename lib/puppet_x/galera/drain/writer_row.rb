@@ -27,7 +27,7 @@ module PuppetX
 
       # Lets a handover from or to this member cut sessions.
       def force_handover
-        update("offered = 2 WHERE @@wsrep_node_name IN (member, successor) AND node <> ''")
+        update("offered = 2 WHERE @@wsrep_node_name IN (member, successor) AND node <> '' AND offered <> 2")
       end
 
       # [whether this member is the writer, the writer's name]; nil during a handover

@@ -6,7 +6,8 @@ module PuppetX
   module Galera
     # What a member's server does for its cluster, and what would be missing after a stop.
     class Duties
-      NONE = { 'read_only' => nil, 'weight' => nil, 'client_refusal' => nil, 'events' => nil }.freeze
+      NONE = { 'read_only' => nil, 'weight' => nil, 'client_refusal' => nil, 'client_unknown' => nil,
+               'events' => nil }.freeze
       RETRIES = 3
       EVENTS = "SET SESSION wsrep_on = OFF, lock_wait_timeout = 1; SELECT CONCAT(db, '.', name) FROM mysql.event " \
                "WHERE status = 'ENABLED' ORDER BY db, name LIMIT 100;\n"
@@ -19,13 +20,14 @@ module PuppetX
       # The keys are documented with the type galera_observe.
       def to_h
         status = @server.status
-        { 'read_only' => status.read_only, 'weight' => status.weight,
-          'client_refusal' => (client_refusal if status.synced?), 'events' => (events if status.runs_events) }
+        failed = failed_probe if status.synced?
+        { 'read_only' => status.read_only, 'weight' => status.weight, 'client_refusal' => failed&.reason,
+          'client_unknown' => failed && !failed.refused?, 'events' => (events if status.runs_events) }
       end
 
-      # Why a member that has served clients before is not seen to serve them now, or nil. "Unknown" counts, too: no
+      # The ClientProbe of a member that has served clients before and does not now, or nil. "Unknown" counts, too: no
       # change may go on to the next member without evidence. It can be the fault of a moment, so the probe is repeated.
-      def client_refusal
+      def failed_probe
         pid = @unit.look.main_pid
         probe = ClientProbe.run(pid)
         return unless probe.refused? || ClientProbe.ever_served?
@@ -36,7 +38,7 @@ module PuppetX
           Kernel.sleep(1)
           probe = ClientProbe.run(pid)
         end
-        probe.reason unless probe.served?
+        probe unless probe.served?
       end
 
       private

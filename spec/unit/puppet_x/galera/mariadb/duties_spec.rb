@@ -9,7 +9,7 @@ RSpec.describe PuppetX::Galera::Duties do
     allow(Kernel).to receive(:sleep)
     allow(probe).to receive(:ever_served?).and_return(served_before)
     allow(probe).to receive(:run).and_return(*verdicts.map { |verdict| probe.new(verdict, "it is #{verdict}") })
-    described_class.new(unit: double(look: double(main_pid: 1)), server: nil).client_refusal
+    described_class.new(unit: double(look: double(main_pid: 1)), server: nil).failed_probe&.reason
   end
 
   it 'counts a probe without a result against a member that has served before' do
