@@ -76,6 +76,7 @@ RSpec.describe 'The writer' do
   end
 
   it 'has notices of long work, and of a setting that can block a proxy' do
+    members.elect('writer', 'candidate', 'candidate')
     report_details(awaited_sessions: [{ id: 7, account: 'app@proxy', work: 'lock' }],
                    settings: { max_connect_errors: '100', host_cache_size: '279' })
     await_status(/blocks a proxy.*after 100 checks.*handover for a lock of app@proxy \(session 7\)/m)

@@ -11,7 +11,8 @@ module Lab
   class Blackout
     ROWS = 40
     RECOVERY_SECONDS = 180
-    GRANT = 'A member may bootstrap the cluster'
+    # The history leaves out the first state if the member uses its grant at once.
+    GRANT = /\AA member (may bootstrap|is bootstrapping) the cluster/.freeze
 
     def initialize(members, server)
       @members = members
@@ -27,7 +28,8 @@ module Lab
       *oldest, newest = @members
       boot_without(newest, oldest) unless oldest.empty?
       seconds = recover_with(newest)
-      check_grant(history - earlier)
+      check_history(history - earlier)
+      check_grants
       complaints = @ledger.complaints
       raise Error, complaints.join('; ') unless complaints.empty?
 
@@ -65,12 +67,20 @@ module Lab
       Shell.now - from
     end
 
-    def check_grant(events)
+    def check_history(events)
       own = events.reject { |event| event['member'] }
       puts '', "The cluster's entries in 'puppet galera history':"
-      puts own.map { |event| "  #{event['time']}  #{event['text']}" }, ''
-      grants = own.count { |event| event['text'].start_with?(GRANT) }
-      raise Error, "the history has #{grants} grants instead of one" unless grants == 1
+      puts own.map { |event| "  #{event['time']}  #{event['text'][/[^(]*/]}" }, ''
+      raise Error, 'the history has no grant' if own.none? { |event| GRANT.match?(event['text']) }
+    end
+
+    def check_grants
+      grants = @members.flat_map do |machine|
+        journal = machine.run('journalctl', '--boot', '--output=cat')
+        journal.scan(/bootstrapping the cluster with (grant \S+)/).map { |grant,| "#{machine.name} used #{grant}." }
+      end
+      puts grants
+      raise Error, "the members used #{grants.size} grants instead of one" unless grants.one?
     end
 
     def history

@@ -151,6 +151,7 @@ module Lab
 
     def command_blackout(argv)
       parse(argv)
+      $stdout.sync = true
       Blackout.new(@cluster.select('all'), @cluster.server).call
     end
 
