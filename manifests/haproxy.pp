@@ -35,8 +35,8 @@
 #   }
 define galera::haproxy (
   Enum['present', 'absent']          $ensure           = 'present',
-  Galera::Listen_address             $bind             = '0.0.0.0:3306',
-  Optional[Galera::Listen_address]   $read_bind        = undef,
+  Galera::Proxy_address              $bind             = '0.0.0.0:3306',
+  Optional[Galera::Proxy_address]    $read_bind        = undef,
   Integer[1, 65535]                  $member_port      = 3306,
   Integer[1, 65535]                  $health_port      = 9200,
   Integer[1, 600]                    $connect_wait     = 45,

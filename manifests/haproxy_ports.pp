@@ -9,7 +9,7 @@
 # @param member_port The members' port for clients.
 # @param health_port The members' port for health checks.
 define galera::haproxy_ports (
-  Array[Galera::Listen_address] $binds,
+  Array[Galera::Proxy_address]  $binds,
   Integer                       $member_port,
   Integer                       $health_port,
 ) {

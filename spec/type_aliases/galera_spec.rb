@@ -43,6 +43,7 @@ types = {
   'Grant' => [[grant, grant.merge('silent' => ['db3'])], [{ 'grant' => 'g' }, grant.merge('nonce' => '')]],
   'Job' => [[{ 'id' => 'a1', 'members' => ['db1'], 'options' => '{}' }], [{ 'id' => 'a1', 'members' => ['db1'] }]],
   'Job_state' => [[{ 'id' => 'a1', 'state' => 'done' }], [{ 'id' => 'a1', 'state' => 'late' }]],
+  'Proxy_address' => [%w[*:3306 :3306 127.0.0.1:3306], %w[* 3306 **:3306]],
   'Listen_address' => [['0.0.0.0:8146', '[::]:8146', 'puppet:1'], ['8146', ':8146', '0.0.0.0', '::1:8146']],
   'Member' => [[member, member.merge('arbitrator' => true)], [member.merge('address' => ''), member.merge('x' => 1)]],
   'Member_map' => [[map], [map.merge('version' => 0), map.merge('members' => { -1 => member })]],

@@ -88,6 +88,17 @@ module Lab
       end
     end
 
+    # The old process of a proxy checks nothing any more, so the member itself must close its sessions.
+    def expect_pools_to_leave_read_only_writer
+      old = await_writer
+      proxies.each { |proxy| proxy.systemctl('reload') }
+      Status.query(old, 'SET GLOBAL read_only = ON')
+      await_writer(other_than: old)
+      note @clients.end_period.to_s
+      expect_unnoticed
+      Status.query(old, 'SET GLOBAL read_only = OFF')
+    end
+
     # Yields when it has begun.
     def expect_migration_to_finish
       command = [*proxies.first.inside, RbConfig.ruby, File.join(Settings.project_dir, 'lab/server/migration.rb'),
@@ -115,7 +126,12 @@ module Lab
   end
 
   Scenario.define 'switchover-under-load', 'pools behind two proxies: no stale read, no deadlock, no transaction cut' do
-    behind_proxies { with_clients(['ActiveRecord', 'no pool', 'no pause']) { expect_switchovers_to_spare_others } }
+    behind_proxies do
+      with_clients(['ActiveRecord', 'no pool', 'no pause']) do
+        expect_switchovers_to_spare_others
+        expect_pools_to_leave_read_only_writer
+      end
+    end
     expect_everywhere "SELECT COUNT(*) FROM information_schema.PLUGINS WHERE PLUGIN_NAME LIKE 'metadata%'", /\A0\z/
   end
 
