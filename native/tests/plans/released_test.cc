@@ -61,7 +61,8 @@ FakeGalera::Found found_in(const std::string& state_file) {
   found.started_by = text_or_none(seen.at("started_by"));
   for (const auto& name : seen.at("companions").as_array()) found.companions.push_back(text_or_none(name));
   for (const auto& resource : engine.at("desired").as_array()) {
-    if (resource.at("type") == "File") found.config = text_or_none(resource.at("parameters").at("content"));
+    const auto* content = resource.at("parameters").as_object().if_contains("content");
+    if (resource.at("type") == "File" && content != nullptr) found.config = text_or_none(*content);
   }
   return found;
 }
@@ -233,6 +234,9 @@ TEST_P(ReleasedWithPlannedWork, APlannedStopLastsUntilTheOperatorStartsTheCluste
 
 TEST_F(Released, APauseLastsUntilTheOperatorResumes) {
   open("712d313/paused");
+  for (std::size_t i = 0; i < 3; ++i) {              // a paused plan does not store the option file
+    found_[i].config = found_in(text_of(folder_of("712d313/healthy") / ("db" + std::to_string(i + 1) + ".json"))).config;
+  }
   found_[1].running = false;
   find_all();
   for (int i = 0; i < 3; ++i) run({0, 1, 2});
