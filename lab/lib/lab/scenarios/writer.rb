@@ -109,7 +109,7 @@ module Lab
       codes = Array.new(2) { run_on(proxies.map(&:machine)).map(&:code) }
       expect codes == [[2, 2], [0, 0]], "the runs on the proxies ended with #{codes}"
       readers = Array.new(9) { member_behind(proxies.first, '--port=3307') }.uniq
-      expect readers.all? && readers.size == size - 1, "readers reach #{readers}"
+      expect readers.all? && readers.size == 2, "readers reach #{readers}"
       expect !proxies.last.machine.try('systemctl', 'is-active', ProxyHost::UNIT).ok?, 'the removed proxy runs'
     end
   end
