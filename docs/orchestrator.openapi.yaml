@@ -208,7 +208,7 @@ paths:
       summary: What happened to a cluster
       responses:
         "200":
-          description: its last 1,000 events, newest first
+          description: its last 1,000 commands and 1,000 other events, newest first
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Timeline'}
@@ -298,6 +298,8 @@ paths:
     parameters:
       - {$ref: '#/components/parameters/Title'}
       - {name: input, in: path, required: true, schema: {type: string}, description: 'a queue of the plan with `operator => true`'}
+      - {name: person, in: query, schema: {type: string}, description: 'who sends it, for the timeline; nobody verifies this'}
+      - {name: reason, in: query, schema: {type: string}, description: 'why, for the timeline'}
       - {name: module, in: query, schema: {type: string}, description: 'whose input is meant if an heir has one of the same name; default: the heir''s'}
     post:
       operationId: order
@@ -589,6 +591,9 @@ components:
         size: {type: integer, nullable: true, description: how many members it should have}
         bootstrapped: {type: boolean, description: whether the cluster has ever been bootstrapped}
         paused: {type: boolean, description: whether an operator has paused its automation}
+        checks: {type: object, additionalProperties: true, description: the severity of each code}
+        acceptances: {type: array, items: {type: object}, description: the parameter accept of galera::cluster}
+        accepted: {type: array, items: {type: object}, description: the problems and notices that these set aside}
         notices:
           type: array
           description: what operators should know; it does not change the health
@@ -596,6 +601,9 @@ components:
             type: object
             required: [member, text, next]
             properties:
+              code: {type: string, description: see checks.md}
+              severity: {type: string}
+              tables: {type: array, nullable: true, items: {type: string}}
               member: {type: string, nullable: true, description: certname; null for the cluster as a whole}
               text: {type: string}
               next: {type: string, nullable: true}
@@ -606,6 +614,10 @@ components:
             type: object
             required: [member, health, text, detail, next, since_ms]
             properties:
+              code: {type: string, description: see checks.md}
+              severity: {type: string}
+              cause: {type: string, nullable: true, description: the code of the problem or wait from which this follows}
+              tables: {type: array, nullable: true, items: {type: string}}
               member: {type: string, nullable: true, description: certname; null for the cluster as a whole}
               health: {type: string}
               text: {type: string, description: 'for a member, the text without its name, such as "is silent"'}
@@ -620,6 +632,9 @@ components:
             type: object
             required: [text, for, risk, next, since_ms]
             properties:
+              code: {type: string, description: see checks.md}
+              severity: {type: string}
+              cause: {type: string, nullable: true, description: the code of the problem or wait from which this follows}
               text: {type: string, description: all of it in one sentence}
               for: {type: string}
               risk: {type: string, nullable: true}
@@ -652,6 +667,9 @@ components:
               watched: {type: boolean, description: whether its watcher runs}
               agent: {type: string, nullable: true}
               run: {type: string, nullable: true, description: why its agent should run now}
+              reporting: {type: boolean, description: its watcher or its agent has reported lately}
+              announcement_due: {type: boolean, description: planned work should wait for its next agent run}
+              release: {type: string, nullable: true, description: of MariaDB}
               run_obstacle: {type: string, nullable: true, description: 'why its agent would not run by itself, and what to do'}
               pause:
                 type: string
@@ -737,6 +755,7 @@ components:
           description: failures that no later success has made up for; each is also a notice
           items: {$ref: '#/components/schemas/BackupError'}
         notes: {type: array, items: {type: string}, description: weaknesses of the setup; each is also a notice}
+        remarks: {type: array, items: {type: object}, description: 'the same, each with code, text and next'}
     BackupWork:
       type: object
       properties:
@@ -746,6 +765,7 @@ components:
     BackupError:
       type: object
       properties:
+        code: {type: string}
         member: {type: string}
         time_ms: {type: integer, nullable: true}
         text: {type: string, description: "the text without the member's name"}
@@ -792,6 +812,15 @@ components:
               at_ms: {type: integer}
               member: {type: string, nullable: true, description: certname; null for the cluster as a whole}
               text: {type: string, description: 'for a member, the text without its name, such as "is silent"; at most 500 bytes, plus the number of omitted changes'}
+              changes: {type: integer, description: how many the entry stands for}
+              topic: {type: string, description: 'command, state, health or run; missing for other entries, and for those from before 0.5.0'}
+              value: {type: string, description: 'the state, the health, or the value of an input'}
+              by: {type: string, description: the certname that sent a command}
+              input: {type: string}
+              answers: {type: array, items: {type: string}}
+              person: {type: string}
+              reason: {type: string}
+              summary: {type: string, description: what a job does}
     Error:
       type: object
       required: [error]

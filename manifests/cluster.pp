@@ -27,6 +27,9 @@
 #   a restart warn if the gcache does not last that long.
 # @param reboot_seconds
 #   The same for a reboot, and for a maintenance without an end; 600 by default.
+# @param accept
+#   Checks whose findings you accept (docs/checks.md). Each is a hash with a `code`, and optionally the one `member` or
+#   `table` for which you accept it. They raise no alert and do not affect the health; the status counts them.
 # @param plan
 #   The plan of the cluster: `galera::cluster`, or your own plan that inherits from it.
 # @param parameters
@@ -47,7 +50,15 @@ define galera::cluster (
   Optional[Boolean]                          $allow_read_only    = undef,
   Optional[Integer[0]]                       $restart_seconds    = undef,
   Optional[Integer[0]]                       $reboot_seconds     = undef,
+  Array[Galera::Accepted_check, 0, 200]      $accept             = [],
 ) {
+  $of_tables = ['comparison_failed', 'primary_keys', 'unreplicated_tables']
+  $accept.filter |$one| { $one['table'] }.each |$one| {
+    unless $one['code'] in $of_tables and '.' in $one['table'] {
+      fail("Galera::Cluster[${title}]: 'accept' takes a table as schema.table, and only for ${of_tables.join(', ')}")
+    }
+  }
+
   # What is not given is left to the plan's own defaults.
   $given = {
     'cluster_size'       => $cluster_size,
@@ -57,6 +68,7 @@ define galera::cluster (
     'allow_read_only'    => $allow_read_only,
     'restart_seconds'    => $restart_seconds,
     'reboot_seconds'     => $reboot_seconds,
+    'accepted_checks'    => $accept ? { [] => undef, default => $accept },
     'planned_stop'       => $ensure ? { 'stopped' => true, default => undef },
   }.filter |$_, $value| { $value != undef }
 

@@ -23,11 +23,11 @@ class GaleraTask
     'restart' => -> { change(:restart, [*@member], 'timeout', 'reboot', 'cancel', 'allow_read_only') },
     'switchover' => -> { change(:switchover, [*@member], 'timeout', 'max_wait', 'cut') },
     'maintenance' => lambda {
-      change(:maintenance, [@member, switch], 'timeout', 'reason', 'for', 'until', 'allow_read_only')
+      change(:maintenance, [@member, switch], 'timeout', 'for', 'until', 'allow_read_only')
     },
     'rebuild' => -> { change(:rebuild, [@member], 'timeout', 'from', 'discard', 'cancel') },
     'open_copy' => -> { invoke(:open_copy, [*@parameters['directory']], options('close', 'service')) },
-    'pause' => -> { change(:pause, [], 'timeout', 'reason', 'for', 'until') },
+    'pause' => -> { change(:pause, [], 'timeout', 'for', 'until') },
     'resume' => -> { change(:resume, [], 'timeout') },
     'backup' => -> { job(:backup, 'timeout', 'title') },
     'backups' => -> { backups },
@@ -105,7 +105,7 @@ class GaleraTask
     preview = invoke(:start, [@cluster], options.merge(dry_run: true)).merge('finished' => nil, 'status' => nil)
     return checked(preview) unless @apply
 
-    last = invoke(:start, [@cluster], options('timeout'))
+    last = invoke(:start, [@cluster], options('timeout', 'reason'))
     result = preview.merge('done' => true, 'waits_for' => [])
     return checked(result) if @parameters['timeout'].to_s.match?(/\A0[^1-9]*\z/)
 
@@ -153,7 +153,7 @@ class GaleraTask
   end
 
   def change(action, arguments, *names)
-    checked(invoke(action, [@cluster, *arguments], options(*names).merge(@apply ? { yes: true } : {})))
+    checked(invoke(action, [@cluster, *arguments], options('reason', *names).merge(@apply ? { yes: true } : {})))
   end
 
   def checked(result)
@@ -210,7 +210,7 @@ class GaleraTask
     case error.cause
     when PuppetX::Plan::Operator::NotTaken then error.cause.code == 'malformed' ? 'invalid-input' : 'refused'
     when PuppetX::Plan::Operator::UnknownCluster then 'unknown-cluster'
-    else error.message.start_with?('Refused: ') ? 'refused' : 'unavailable'
+    else error.message.start_with?('Refused: ') ? 'refused' : 'unavailable' # the target's module may be 0.3.0
     end
   end
 

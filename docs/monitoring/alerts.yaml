@@ -11,6 +11,37 @@ groups:
           and on (job, instance, cluster) plan_orchestrator_members_serving == 0
           and on (job, instance, cluster) max_over_time(plan_orchestrator_member_planned{task="stop"}[10m]) == 1)
 
+      # These two leave out the codes that have an alert of their own below.
+      - alert: GaleraCheckCritical
+        expr: >-
+          plan_orchestrator_check{severity="critical",
+          code!~"plan_failed|blocked|cluster_down|member_awaited|flow_control",
+          code!~"backup_overdue|rehearsal_failed"}
+          unless on (job, instance, cluster) cluster:galera_stopped_or_starting
+          unless on (job, instance, cluster, member) plan_orchestrator_member_planned{task="maintenance"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.cluster }} has the problem {{ $labels.code }}{{ with $labels.member }} on {{ . }}{{ end }}'
+          description: >-
+            'puppet galera status {{ $labels.cluster }}' shows the details and the next step.
+            docs/checks.md#{{ $labels.code }} in the module explains the check.
+
+      - alert: GaleraCheckWarning
+        expr: >-
+          plan_orchestrator_check{severity="warning",
+          code!~"members_missing|member_silent|member_down|member_stopped_by_hand|member_needs_agent",
+          code!~"backup_not_verified|archive_behind|archive_gap|archive_files_lost|rehearsal_overdue"}
+          unless on (job, instance, cluster) cluster:galera_stopped_or_starting
+          unless on (job, instance, cluster, member) plan_orchestrator_member_planned{task="maintenance"} == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.cluster }} has the problem {{ $labels.code }}{{ with $labels.member }} on {{ . }}{{ end }}'
+          description: >-
+            'puppet galera status {{ $labels.cluster }}' shows the details and the next step.
+            docs/checks.md#{{ $labels.code }} in the module explains the check.
+
       - alert: GaleraClusterDown
         expr: >-
           plan_orchestrator_cluster_health{health="down"} == 1
@@ -64,7 +95,9 @@ groups:
             disk and load, or raise wsrep_slave_threads.
 
       - alert: GaleraMemberBehind
-        expr: plan_orchestrator_member_lag_seconds >= 60
+        expr: >-
+          plan_orchestrator_member_lag_seconds >= 60
+          unless on (job, instance, cluster, member) plan_orchestrator_check_accepted{code=~"member_behind|member_desynced"}
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -152,6 +185,8 @@ groups:
         expr: >-
           time() - last_over_time(plan_orchestrator_backup_due_timestamp_seconds[10m]) > 0
           unless on (job, instance, cluster) cluster:galera_stopped_or_starting
+          unless on (job, instance, cluster)
+          last_over_time(plan_orchestrator_check_accepted{code="backup_overdue"}[10m])
         for: 15m
         labels: {severity: critical}
         annotations:
@@ -164,6 +199,8 @@ groups:
         expr: >-
           time() - last_over_time(plan_orchestrator_backup_verification_due_timestamp_seconds[10m]) > 0
           unless time() - last_over_time(plan_orchestrator_backup_due_timestamp_seconds[10m]) > 0
+          unless on (job, instance, cluster)
+          last_over_time(plan_orchestrator_check_accepted{code="backup_not_verified"}[10m])
         for: 1h
         labels: {severity: warning}
         annotations:
@@ -177,6 +214,8 @@ groups:
         expr: >-
           time() - plan_orchestrator_backup_archived_timestamp_seconds > 300
           and on (job, instance, cluster) plan_orchestrator_members_serving > 0
+          unless on (job, instance, cluster)
+          last_over_time(plan_orchestrator_check_accepted{code="archive_behind"}[10m])
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -186,7 +225,10 @@ groups:
             'puppet galera status {{ $labels.cluster }}' shows since when, and the error of each member.
 
       - alert: GaleraArchiveGap
-        expr: last_over_time(plan_orchestrator_backup_archive_gap[10m]) == 1
+        expr: >-
+          last_over_time(plan_orchestrator_backup_archive_gap[10m]) == 1
+          unless on (job, instance, cluster)
+          last_over_time(plan_orchestrator_check_accepted{code="archive_gap"}[10m])
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -196,7 +238,10 @@ groups:
             'puppet galera backup {{ $labels.cluster }}'.
 
       - alert: GaleraArchiveFilesLost
-        expr: last_over_time(plan_orchestrator_backup_archive_lost_files[10m]) > 0
+        expr: >-
+          last_over_time(plan_orchestrator_backup_archive_lost_files[10m]) > 0
+          unless on (job, instance, cluster)
+          last_over_time(plan_orchestrator_check_accepted{code="archive_files_lost"}[10m])
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -206,7 +251,10 @@ groups:
             shows the span that is left.
 
       - alert: GaleraRehearsalFailed
-        expr: last_over_time(plan_orchestrator_backup_rehearsal_failed[10m]) == 1
+        expr: >-
+          last_over_time(plan_orchestrator_backup_rehearsal_failed[10m]) == 1
+          unless on (job, instance, cluster)
+          last_over_time(plan_orchestrator_check_accepted{code="rehearsal_failed"}[10m])
         labels: {severity: critical}
         annotations:
           summary: 'The rehearsed restore of {{ $labels.backup }} of {{ $labels.cluster }} failed: {{ $labels.problem }}'
@@ -218,6 +266,8 @@ groups:
         expr: >-
           time() - last_over_time(plan_orchestrator_backup_rehearsal_due_timestamp_seconds[10m]) > 0
           unless time() - last_over_time(plan_orchestrator_backup_due_timestamp_seconds[10m]) > 0
+          unless on (job, instance, cluster)
+          last_over_time(plan_orchestrator_check_accepted{code="rehearsal_overdue"}[10m])
         for: 1h
         labels: {severity: warning}
         annotations:

@@ -170,6 +170,7 @@ class Service {
     boost::json::value value;    // rich data, as a message's is
     bool dry_run = false;
     std::string address = {};    // for the audit
+    std::string person = {}, reason = {};   // for the timeline, as the caller states them
   };
   [[nodiscard]] Result<boost::json::value> order(const Order& order, Instant now);
 

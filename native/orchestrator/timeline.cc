@@ -30,19 +30,34 @@ Status Timeline::restore(const StoredEvent& row) {
   };
   Entry entry{row.id, number("at_ms"), {text("certname"), text("resource"), text("aspect")}, text("text"),
               static_cast<std::uint64_t>(number("changes"))};
+  entry.row = row.id;
+  if (number("id") > 0) entry.id = static_cast<std::uint64_t>(number("id"));
+  if (const auto* fields = json->get_object().if_contains("fields"); fields != nullptr && fields->is_object()) entry.fields = fields->get_object();
   if (!entry.subject.aspect.empty()) known_[entry.subject] = {entry.text};
-  entries_.push_back(std::move(entry));
+  keep(std::move(entry));
   next_ = stored_ = row.id + 1;
   return Done{};
 }
 
-void Timeline::append(Entry entry) {
-  entry.id = next_++;
-  entry.text = clipped(std::move(entry.text), kTextBytes);
+// An entry displaces only one of its own kind.
+void Timeline::keep(Entry entry) {
+  const bool command = entry.subject.aspect.empty();
+  const bool full = (command ? commands_ : entries_.size() - commands_) == kKept;
+  if (full) entries_.erase(std::ranges::find(entries_, command, [](const Entry& one) { return one.subject.aspect.empty(); }));
+  else if (command) ++commands_;
   entries_.push_back(std::move(entry));
-  if (entries_.size() <= kKept) return;
-  past_ = entries_.front().id;
-  entries_.pop_front();
+}
+
+// The store can only drop its oldest rows. When displaced ones have piled up behind an old entry, all entries get new rows.
+void Timeline::append(Entry entry) {
+  const std::uint64_t first = entries_.empty() ? next_ : entries_.front().row;
+  entry.id = entry.row = next_++;
+  entry.text = clipped(std::move(entry.text), kTextBytes);
+  keep(std::move(entry));
+  if (next_ - entries_.front().row > entries_.size() + kKept) {
+    for (auto& one : entries_) one.row = next_++;
+  }
+  if (entries_.front().row != first) past_ = entries_.front().row - 1;
 }
 
 // A budget of kAtOnce, which fills again by one in kPause.
@@ -53,9 +68,11 @@ bool Timeline::may_speak_of(const std::string& certname, engine::Instant now) {
   return true;
 }
 
-void Timeline::add(const std::string& text, engine::Instant now) { append({0, now.time_since_epoch().count(), {}, text}); }
+void Timeline::add(const std::string& text, engine::Instant now, boost::json::object fields) {
+  append({0, now.time_since_epoch().count(), {}, text, 1, std::move(fields)});
+}
 
-void Timeline::follow(const Subject& subject, const std::string& is, engine::Instant now) {
+void Timeline::follow(const Subject& subject, const std::string& is, engine::Instant now, boost::json::object fields) {
   const std::string text = clipped(is, kTextBytes);
   Known& known = known_[subject];
   if (text.empty()) {
@@ -67,7 +84,7 @@ void Timeline::follow(const Subject& subject, const std::string& is, engine::Ins
     ++known.untold;
   }
   if (known.untold == 0 || !may_speak_of(subject.certname, now)) return;
-  append({0, now.time_since_epoch().count(), subject, text, std::exchange(known.untold, 0)});
+  append({0, now.time_since_epoch().count(), subject, text, std::exchange(known.untold, 0), std::move(fields)});
 }
 
 bool Timeline::behind() const {
@@ -76,14 +93,16 @@ bool Timeline::behind() const {
 
 void Timeline::stage(const std::string& process, Transaction& transaction) const {
   for (const auto& entry : entries_) {
-    if (entry.id < stored_) continue;
-    const boost::json::object json{{"at_ms", entry.at_ms},
+    if (entry.row < stored_) continue;
+    const boost::json::object json{{"id", entry.id},
+                                   {"fields", entry.fields},
+                                   {"at_ms", entry.at_ms},
                                    {"certname", entry.subject.certname},
                                    {"resource", entry.subject.resource},
                                    {"aspect", entry.subject.aspect},
                                    {"text", entry.text},
                                    {"changes", entry.changes}};
-    transaction.events.push_back({process, entry.id, boost::json::serialize(json)});
+    transaction.events.push_back({process, entry.row, boost::json::serialize(json)});
   }
   if (past_ > 0) transaction.past.emplace_back(process, past_);
 }
@@ -100,7 +119,9 @@ boost::json::array Timeline::describe() const {
     list.push_back({{"id", entry->id},
                     {"at_ms", entry->at_ms},
                     {"member", entry->subject.certname.empty() ? boost::json::value() : boost::json::value(entry->subject.certname)},
-                    {"text", entry->text + more}});
+                    {"text", entry->text + more},
+                    {"changes", entry->changes}});
+    list.back().as_object().insert(entry->fields.begin(), entry->fields.end());
   }
   return list;
 }

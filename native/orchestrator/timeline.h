@@ -10,6 +10,7 @@
 #include <string>
 
 #include <boost/json/array.hpp>
+#include <boost/json/object.hpp>
 
 #include "base/result.h"
 #include "engine/engine.h"
@@ -22,7 +23,7 @@ namespace plan::orchestrator {
 
 class Timeline {
  public:
-  static constexpr std::size_t kKept = 1000;
+  static constexpr std::size_t kKept = 1000;                       // commands, and as many other entries
   static constexpr std::size_t kTextBytes = 500;
   static constexpr int kAtOnce = 150;                              // of each member, and of the cluster itself; a restart takes ten
   static constexpr std::chrono::milliseconds kPause = std::chrono::minutes(5);
@@ -41,9 +42,10 @@ class Timeline {
   // From the store, in the order of their ids. Error store.damaged.
   [[nodiscard]] Status restore(const StoredEvent& row);
 
-  void add(const std::string& text, engine::Instant now);
+  // An operator's command. `fields` say the same as the text, for programs.
+  void add(const std::string& text, engine::Instant now, boost::json::object fields = {});
   // An entry when it is something else than before; "" is none, but what comes next is one.
-  void follow(const Subject& subject, const std::string& is, engine::Instant now);
+  void follow(const Subject& subject, const std::string& is, engine::Instant now, boost::json::object fields = {});
   void assume(const Subject& subject, const std::string& is) { known_[subject] = {is}; }   // no entry
   [[nodiscard]] const std::map<Subject, Known>& known() const { return known_; }
   [[nodiscard]] bool behind() const;                               // changes wait for an entry
@@ -60,11 +62,15 @@ class Timeline {
     Subject subject;
     std::string text;
     std::uint64_t changes = 1;       // that it stands for
+    boost::json::object fields = {};
+    std::uint64_t row = 0;           // its id in the store
   };
   void append(Entry entry);
+  void keep(Entry entry);
   [[nodiscard]] bool may_speak_of(const std::string& certname, engine::Instant now);
 
   std::deque<Entry> entries_;
+  std::size_t commands_ = 0;         // among them
   std::map<Subject, Known> known_;
   std::map<std::string, engine::Instant> spent_until_;             // by certname
   std::uint64_t next_ = 1;           // id

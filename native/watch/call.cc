@@ -76,6 +76,10 @@ json::object write_details(const Seen& seen) {
   json::object all = write_clients(seen.writer);
   all["components"] = to_json(seen.components);
   all["settings"] = std::move(settings);
+  if (seen.failed_starts.all > 0) {
+    all["failed_starts"] = seen.failed_starts.all;
+    all["failed_transfers"] = seen.failed_starts.in_transfer;
+  }
   if (seen.probed.events) {
     auto& events = all["events"].emplace_object();
     for (const auto& [name, state] : *seen.probed.events) events[name] = state;

@@ -17,6 +17,7 @@
 #include "watch/replication_meter.h"
 #include "watch/server_state.h"
 #include "watch/stall_meter.h"
+#include "watch/start_counter.h"
 #include "watch/status_files.h"
 #include "watch/systemd.h"
 #include "watch/work_monitor.h"
@@ -67,6 +68,7 @@ struct Observer::State {
   bool own_run = true;              // one may be left from before
   AgentState last_agent = AgentState::idle;
   Topic login = {};
+  StartCounter starts = {};
 
   Status connect();
   Result<Unit> look_at_unit();
@@ -163,6 +165,7 @@ Seen Observer::State::seen_with(Server server, Answer answer, const std::string&
   seen.last_run = last_run(agent);
   seen.work = status_files.read();
   if (auto work = long_work.poll(seen, Clock::now()); !work.empty()) seen.work["server"] = std::move(work);
+  seen.failed_starts = starts.observe(server, long_work.is_transferring());
   return seen;
 }
 

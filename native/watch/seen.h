@@ -153,6 +153,13 @@ struct WriterReport {
   bool operator==(const WriterReport&) const = default;
 };
 
+struct FailedStarts {
+  int all = 0;
+  int in_transfer = 0;
+
+  bool operator==(const FailedStarts&) const = default;
+};
+
 struct Seen {
   Server server = Server::down;
   Answer answer;
@@ -171,6 +178,7 @@ struct Seen {
   std::string health_port = {};                // Availability::cause; empty without a port
   WriterReport writer = {};
   int pid = 0;                                 // of the server that has answered
+  FailedStarts failed_starts = {};
 
   bool operator==(const Seen&) const = default;
 };

@@ -23,8 +23,11 @@ boost::json::object WorkMonitor::poll(const Seen& seen, WorkMeter::Time now) {
   }
   if (seen.server != server_) result_.clear();
   if (!sampling_.valid() && (now >= due_ || seen.server != server_)) {
+    if (seen.server != server_) changed_ = now;
     server_ = seen.server;
-    due_ = now + WorkMeter::kInterval;
+    // A transfer can fail within seconds.
+    const bool early = server_ == Server::starting && !transferring_ && now - changed_ < WorkMeter::kShortest;
+    due_ = early ? now : now + WorkMeter::kInterval;
     sampling_ = std::async(std::launch::async, &WorkMonitor::sample, this, server_, flush_bytes_, now);
   }
   return result_;
@@ -32,6 +35,7 @@ boost::json::object WorkMonitor::poll(const Seen& seen, WorkMeter::Time now) {
 
 boost::json::object WorkMonitor::sample(Server server, std::int64_t flush_bytes, WorkMeter::Time now) {
   const auto work = find_long_work(sources_, server);
+  transferring_ = work && work->task == "transfer";
   if (!work || work->task != "donation") {
     donated_bytes_.reset();
   } else if (!donated_bytes_) {

@@ -1,6 +1,7 @@
 // Samples long work beside the thread that answers health checks: /proc and the disk may block when a server hangs.
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <future>
 #include <optional>
@@ -16,6 +17,9 @@ class WorkMonitor {
   // The last result of WorkMeter for this state of the server. It never blocks.
   [[nodiscard]] boost::json::object poll(const Seen& seen, WorkMeter::Time now);
 
+  // Whether the last sample found a server that receives a state transfer, however briefly.
+  [[nodiscard]] bool is_transferring() const { return transferring_; }
+
  private:
   boost::json::object sample(Server server, std::int64_t flush_bytes, WorkMeter::Time now);
 
@@ -24,9 +28,11 @@ class WorkMonitor {
   WorkMeter meter_;
   std::optional<std::int64_t> donated_bytes_;
 
+  std::atomic<bool> transferring_ = false;
   Server server_ = Server::down;
   std::int64_t flush_bytes_ = 0;
   WorkMeter::Time due_{};
+  WorkMeter::Time changed_{};  // when the server got into this state
   boost::json::object result_;
   std::future<boost::json::object> sampling_;  // last, because its destructor waits for sample()
 };

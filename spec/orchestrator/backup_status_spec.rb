@@ -100,7 +100,7 @@ RSpec.describe 'backups in the overview, the status and the metrics' do
     report(files(backup: { max_age: 35_000 }))
     time = Time.at(now - 36_000).utc.strftime('%F %T UTC')
     expect(notices).to eq(["the backup 'nightly' is overdue: the newest is from #{time}"])
-    expect(overview['notices'][0].keys).to eq(%w[member text next])
+    expect(overview['notices'][0].keys).to eq(%w[code member text next severity])
     report(files(backup: { repository: repository(verified: nil) }))
     expect(notices).to eq(["no backup 'nightly' was verified"])
     report(files(backup: { repository: repository(verified: nil), verify: false }))
@@ -136,7 +136,7 @@ RSpec.describe 'backups in the overview, the status and the metrics' do
 
   it 'shows a gap, and a note once' do
     span = files['archive-nightly'][:restorable].merge(checked: now, gap: { after_seqno: 42 })
-    noted = { notice: 'same disk; use another' }
+    noted = { remark: { code: 'repository_beside_data', text: 'same disk', next: 'use another' } }
     report(files(backup: noted), db2 => files(backup: noted, archive: { restorable: span }))
     expect(notices).to eq(["the archive of 'nightly' has a gap after seqno 42: later transactions cannot be restored",
                            "backup 'nightly': same disk"])

@@ -74,14 +74,17 @@ RSpec.describe 'planned work in the timeline, the metrics and planctl' do
   end
 
   it 'shows a stop, in which the cluster is neither down nor blocked, and the start' do
+    await_entry('The cluster is healthy') # it may have been blocked while it formed
+    earlier = members.timeline.size
     members.request('stop_requests', true)
     await_entry('The cluster is stopped on purpose')
     expect(planned_metrics).to eq(FakeMembers::NAMES.product(['stop']))
     expect(metrics).to include('health="stopped"} 1', 'blocked{cluster="cluster_1"} 0')
     expect(metrics).not_to match(/member_run_wanted.* 1$/)
-    expect(members.timeline.grep(/The cluster is (down|blocked)/)).to be_empty
+    expect(members.timeline.drop(earlier).grep(/The cluster is (down|blocked)/)).to be_empty
     members.request('starts', true)
     members.await_health('healthy')
-    expect(members.timeline).to include(/\Alocalhost sent starts: /, "#{db1} no longer has a planned stop")
+    await_entry("#{db1} no longer has a planned stop")
+    expect(members.timeline).to include(/\Alocalhost sent starts: /)
   end
 end

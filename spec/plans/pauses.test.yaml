@@ -144,3 +144,10 @@ tests:
 
   a cluster that has never run cannot be paused:
     - { send: { pause_requests: {} }, refused: has never run }
+
+  a pause with a new reason still ends on time:
+    - *formed
+    - send: { pause_requests: { seconds: 3600, until: noon } }
+    - send: { pause_requests: { reason: disks } }
+    - { after: 59m, expect: $pause != undef }
+    - { after: 2m, expect: $pause == undef }

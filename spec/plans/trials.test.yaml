@@ -114,3 +114,17 @@ tests:
       resources:
         db1: { Galera_observe: *refusing, Galera_settings: *pending, Galera_drain: *drained, Galera_member: *started }
       expect: { 'galera::host[db1]': *changed }
+
+  while no member is known to serve clients, only an operator's order restarts one:
+    - *formed
+    - run: [db1, db2]
+      resources: &unproven
+        File: changed
+        Galera_observe: { data: { <<: *running, client_refusal: timed out, client_unknown: true } }
+    - run: db1
+      event: service_refreshed
+      resources: *unproven
+      awaiting: neither db1 nor db2 is known to serve clients
+      expect: $turn.number == 0
+    - send: { restart_requests: { task: restart, member: db1 } }
+    - { run: db1, resources: *unproven, expect: $turn.of == 'db1' }

@@ -195,7 +195,7 @@ tests:
         Galera_observe: *down
         Galera_member:
           result: failed
-          data: { started: false, failed: true, reason: 'mariadbd does not accept its configuration: …' }
+          data: { started: false, failed: true, reason: any sentence, bad_settings: true }
       expect:
         galera::host[db1]: $server.written =~ /= 200/
 

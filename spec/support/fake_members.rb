@@ -18,8 +18,9 @@ class FakeMembers
   end
 
   # +daemon+: a ReusableDaemon. +parameters+: by certname, those of a member that are not as usual.
-  def initialize(daemon, parameters = {})
-    @daemon = daemon.serve(self.class.bundle)
+  # +declaration+: the bundle and the parameters of the cluster.
+  def initialize(daemon, parameters = {}, declaration = [self.class.bundle])
+    @daemon = daemon.serve(*declaration)
     @work = []
     @members = NAMES.to_h { |name| [name, FakeMember.new(daemon, name, @work)] }
     @members.each { |name, member| member.join(**parameters.fetch(name, {})) }

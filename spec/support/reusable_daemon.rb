@@ -9,8 +9,8 @@ class ReusableDaemon < Daemon
   CLUSTER = "/plan/v1/clusters/#{TITLE}"
   KEPT = %w[ca.pem own.pem own.key orchestrator.yaml].freeze
 
-  def initialize
-    super(title: TITLE, plan: 'none', files: {})
+  def initialize(status: '')
+    super(title: TITLE, plan: 'none', files: {}, status: status)
     @identities = { 'localhost' => own }
     @connections = {}
   end

@@ -11,10 +11,12 @@ class ScriptedMember
   SYNCED = { running: true, held: false, gave_up: false, cluster_status: 'Primary', local_state: 'Synced',
              cluster_size: 3, state_uuid: STATE_UUID, user_data: true, replication: 'tls' }.freeze
 
-  def initialize(daemon, certname)
+  def initialize(daemon, certname, resource: RESOURCE, plan: 'galera::host')
     @daemon = daemon
+    @resource = resource
+    @plan = plan
     @certname = certname
-    @admission = daemon.admission(certname, ReusableDaemon::TITLE, RESOURCE)
+    @admission = daemon.admission(certname, ReusableDaemon::TITLE, resource)
     @sent = @received = @epoch = @runs = 0
     @inbox = Hash.new { |inbox, queue| inbox[queue] = [] }
   end
@@ -54,6 +56,10 @@ class ScriptedMember
     post('arming', wanted.merge('nonce' => run)) if wanted
   end
 
+  def announce(news)
+    post('announcements', news)
+  end
+
   def want_turn
     post('wanted_turns', true)
   end
@@ -91,10 +97,10 @@ class ScriptedMember
   end
 
   def exchange(message = nil)
-    body = { protocol: 1, incarnation: OpenSSL::Digest::MD5.hexdigest(@certname), epoch: @epoch, plan: 'galera::host',
+    body = { protocol: 1, incarnation: OpenSSL::Digest::MD5.hexdigest(@certname), epoch: @epoch, plan: @plan,
              cluster: ReusableDaemon::TITLE, bundle: 'spec', admission: @admission, acknowledged: @received,
              messages: message ? [addressed(message)] : [], wait_ms: 0 }
-    target = "/plan/v1/processes/#{@certname}/#{ERB::Util.url_encode(RESOURCE)}/exchange"
+    target = "/plan/v1/processes/#{@certname}/#{ERB::Util.url_encode(@resource)}/exchange"
     answer = @daemon.parse(@daemon.post(target, body, @certname))
     @epoch = answer['epoch']
     answer['messages'].each do |received|
@@ -104,7 +110,7 @@ class ScriptedMember
   end
 
   def addressed(message)
-    message.merge(sequence: @sent += 1, plan: 'galera::host', from: { certname: @certname, resource: RESOURCE },
+    message.merge(sequence: @sent += 1, plan: @plan, from: { certname: @certname, resource: @resource },
                   to: { certname: '', resource: ReusableDaemon::TITLE })
   end
 end

@@ -3,6 +3,7 @@
 require 'puppet/application/face_base'
 require_relative '../../puppet_x/galera/cli/arguments'
 require_relative '../../puppet_x/galera/cli/failure'
+require_relative '../../puppet_x/galera/cli/status_watch'
 require_relative '../../puppet_x/galera/cli/suggestion'
 
 # `puppet galera`: the flags, errors and exit codes of all actions. Only here may names be short or left out. Bolt tasks
@@ -13,6 +14,9 @@ class Puppet::Application::Galera < Puppet::Application::FaceBase # rubocop:disa
   EXIT_CODES = { 'healthy' => 0, 'maintenance' => 0, 'unknown' => 1 }.freeze
   NOT_HEALTHY = 2
   INTERRUPTED = 130
+  RECOVERIES = %i[start bootstrap exclude].freeze
+  WITHOUT_ORCHESTRATOR = "If the orchestrator stays away, 'puppet galera emergency_start' on a member shows how to " \
+                         "start the cluster without it.\n"
   NO_SUCH_OPTION = [OptionParser::InvalidOption, OptionParser::AmbiguousOption].freeze
 
   option('--json') { |_| self.render_as = :json }
@@ -50,6 +54,7 @@ class Puppet::Application::Galera < Puppet::Application::FaceBase # rubocop:disa
 
   def main
     words = arguments[0...-1]
+    watch(words) if options[:watch]
     result = @is_default_action && words.any? ? invoke_without_action(words) : invoke(words)
     puts render(result, arguments)
     exit(EXIT_CODES.fetch(health_of(result) || 'healthy', NOT_HEALTHY))
@@ -61,6 +66,11 @@ class Puppet::Application::Galera < Puppet::Application::FaceBase # rubocop:disa
 
   def usage
     face.usages.fetch(action.name)
+  end
+
+  def watch(words)
+    Signal.trap(:INT) { exit(INTERRUPTED) }
+    StatusWatch.run($stdout) { render(invoke(words), arguments) }
   end
 
   def invoke(words)
@@ -124,6 +134,7 @@ class Puppet::Application::Galera < Puppet::Application::FaceBase # rubocop:disa
 
   def fail_with(error)
     Puppet.log_exception(error)
+    $stderr.write(WITHOUT_ORCHESTRATOR) if RECOVERIES.include?(action&.name) && Failure.kind(error) == 'unavailable'
     named = " #{action.name}" if action && !@is_default_action
     $stderr.write("See 'puppet galera#{named} --help'.\n") if error.is_a?(ArgumentError)
     puts render_as.render(Failure.to_h(error)) if %i[json yaml].include?(render_as&.name)

@@ -60,10 +60,9 @@ Puppet::Face.define(:galera, '0.1.0') do
       SEEN is the time of that run; such a report is valid for --max-age. A cluster is healthy only while each
       member's watcher can log in as an ordinary client.
 
-      ROLE is the member's number, and says nothing about writes: a line below the table names the writer once a load
-      balancer asks for one. RESOURCE and PLAN are the Puppet resource and the plan that manage the member.
-
-      Each problem comes with a next step. Notices, such as a setting that weakens durability, do not change the health.
+      A terminal shows each problem with its severity, its code (docs/checks.md) and a next step, and its consequences
+      below it. A pipe gets a plainer text that stays the same between releases; there ROLE is the member's number,
+      which says nothing about writes. Notices, such as a setting that weakens durability, do not change the health.
       LAG, RECV-Q and SEND-Q show how far a member is behind; PAUSED is the share of the last 30 s spent in flow
       control. Backups follow the members; one that is overdue or has failed is a notice.
 
@@ -84,6 +83,9 @@ Puppet::Face.define(:galera, '0.1.0') do
     option '--offline' do
       summary "Show only this node's state; do not contact the orchestrator."
     end
+    option '--watch' do
+      summary 'Show the status every two seconds, until Ctrl-C.'
+    end
     option '--max-age TIME' do
       summary "Maximum age of a report without a watcher, such as 90m. Default: this node's runinterval + 10m."
     end
@@ -95,7 +97,7 @@ Puppet::Face.define(:galera, '0.1.0') do
       PuppetX::Galera::ClusterStatus.of(arguments.first, api, PuppetX::Galera::Health.new(max_age))
     end
 
-    when_rendering(:console) { |status| PuppetX::Galera::ClusterStatus.table(status) }
+    when_rendering(:console) { |status| PuppetX::Galera::ClusterStatus.text(status) }
   end
 
   action(:members, supports_noop: true, run_on: any_host) do
@@ -131,15 +133,15 @@ Puppet::Face.define(:galera, '0.1.0') do
       hand, and shows their progress until all are healthy. Members in maintenance stay stopped. The member that
       bootstraps is chosen as in any agent run. Interrupting this command does not cancel the start.
 
-      Exit codes: 0 if the cluster is healthy or the start was only shown, 1 after an error or if the health is unknown,
-      2 if it is not healthy in time.
+      Exit codes: 0 if the cluster is healthy, if all members serve and only a watcher's evidence is missing, or if the
+      start was only shown; 1 after an error or if the health is unknown; 2 if it is not healthy in time.
     TEXT
     returns 'The same hash as `status`.'
     examples <<-TEXT
       $ puppet galera start cluster_1
     TEXT
 
-    shared_options :orchestrator
+    shared_options :orchestrator, :reason
     option '--timeout TIME' do
       summary 'How long to wait for all members, such as 90s or 10m. Default: 10m.'
     end
@@ -150,7 +152,7 @@ Puppet::Face.define(:galera, '0.1.0') do
 
     when_invoked do |cluster, options|
       patience = PuppetX::Galera::Duration.seconds('--timeout', options[:timeout] || '10m')
-      api = PuppetX::Plan::Operator.at(options[:orchestrator])
+      api = PuppetX::Plan::Operator.at(options[:orchestrator]).with_reason(options[:reason])
       preview = { dry_run: '--dry-run', noop: '--noop' }.select { |name, _| options[name] }.values
       next PuppetX::Galera::StartOfAll.new(api, cluster, patience: patience).call if preview.empty?
 
@@ -159,7 +161,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     end
 
     when_rendering(:console) do |result|
-      result['said'] ? PuppetX::Galera::OperatorWord.text(result) : PuppetX::Galera::ClusterStatus.table(result)
+      result['said'] ? PuppetX::Galera::OperatorWord.text(result) : PuppetX::Galera::ClusterStatus.text(result)
     end
   end
 
@@ -190,10 +192,10 @@ Puppet::Face.define(:galera, '0.1.0') do
     option '--forget' do
       summary 'Stop checking the address of an excluded member whose machine is gone.'
     end
-    shared_options :yes
+    shared_options :yes, :reason
 
     when_invoked do |cluster, member, options|
-      api = PuppetX::Plan::Operator.at(options[:orchestrator])
+      api = PuppetX::Plan::Operator.at(options[:orchestrator]).with_reason(options[:reason])
       word = PuppetX::Galera::OperatorWord.new(api, cluster, member)
       input, flag = options.key?(:forget) ? ['gone_machines', ' --forget'] : ['exclusions', '']
       word.say(input, "puppet galera exclude #{cluster} #{member}#{flag} --yes", done: options.key?(:yes))
@@ -222,15 +224,16 @@ Puppet::Face.define(:galera, '0.1.0') do
       $ puppet galera bootstrap cluster_1 db1.example.com --yes
     TEXT
 
-    shared_options :orchestrator, :yes
+    shared_options :orchestrator, :yes, :reason
     option '--accept-data-loss' do
       summary 'An older name for --yes.'
     end
 
     when_invoked do |cluster, member, options|
-      api = PuppetX::Plan::Operator.at(options[:orchestrator])
+      api = PuppetX::Plan::Operator.at(options[:orchestrator]).with_reason(options[:reason])
       word = PuppetX::Galera::OperatorWord.new(api, cluster, member)
       command = "puppet galera bootstrap #{cluster} #{member} --yes"
+      word.check_bootstrap
       word.say('accepted_losses', command, done: options.key?(:yes) || options.key?(:accept_data_loss))
     end
 

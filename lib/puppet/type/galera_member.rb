@@ -27,6 +27,7 @@ Puppet::Type.newtype(:galera_member) do
     | `started` | whether this resource started the service, or it was starting already |
     | `failed` | whether the start has failed |
     | `reason` | why it failed, as reported by mariadbd, or what the server is waiting for; else undef |
+    | `bad_settings` | whether no start was tried because of the user's settings |
     | `unkept` | why the data could not be kept aside, if that prevents the start; else undef |
     | `progress` | while not Synced: `unit_state`, `local_state`, `bytes` in the data directory; else undef |
     | `cluster_status`, `local_state`, `cluster_size`, `state_uuid` | of the running server; else undef |

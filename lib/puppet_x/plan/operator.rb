@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require 'etc'
 require 'json'
 require 'net/http'
 require 'socket'
@@ -125,7 +126,14 @@ module PuppetX
       # `dry_run` nothing changes. Returns what came, or would come, of it.
       # The input is this module's, also where an heir of the plan has one of that name.
       def order(title, input, value, dry_run: false)
-        post("#{path_of(title)}/inputs/#{segment(input)}?module=galera", { 'value' => value, 'dry_run' => dry_run })
+        fields = { 'module' => 'galera', 'person' => person, 'reason' => @reason }.compact
+        query = fields.map { |name, text| "#{name}=#{segment(text)}" }.join('&')
+        post("#{path_of(title)}/inputs/#{segment(input)}?#{query}", { 'value' => value, 'dry_run' => dry_run })
+      end
+
+      # The timeline keeps the first 500 bytes of it with each later order.
+      def with_reason(text)
+        tap { @reason = text && Table.printable(text).strip.byteslice(0, 500).scrub('') }
       end
 
       # The whole store, as the bytes of a SQLite file.
@@ -134,6 +142,11 @@ module PuppetX
       end
 
       private
+
+      # Who has logged in, before sudo or su
+      def person
+        ([ENV.fetch('SUDO_USER', nil), Etc.getlogin] - [nil, '', 'root']).first
+      end
 
       # With the members as the route of theirs gives them: they say what they published.
       def cluster(title)

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <initializer_list>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -199,6 +200,29 @@ class Health {
   const boost::json::array& clusters_;
 };
 
+// Counts the entries of these lists.
+void add_entries(Page& page, const boost::json::value& overview, std::initializer_list<std::string_view> lists) {
+  for (const auto& cluster : overview.at("clusters").as_array()) {
+    std::map<std::array<std::string_view, 3>, int> counts;
+    for (const auto list : lists) {
+      for (const auto& entry : cluster.at(list).as_array()) {
+        const auto* member = entry.as_object().if_contains("member");
+        ++counts[{text(entry.at("code")), text(entry.at("severity")), member == nullptr ? "" : text(*member)}];
+      }
+    }
+    for (const auto& [key, count] : counts) {
+      page.sample(std::to_string(count), {{"cluster", text(cluster.at("cluster"))}, {"code", key[0]}, {"severity", key[1]}, {"member", key[2]}});
+    }
+  }
+}
+
+void add_checks(Page& page, const boost::json::value& overview) {
+  page.family("check", "gauge", "Problems, waits and notices with this code.");
+  add_entries(page, overview, {"problems", "waits", "notices"});
+  page.family("check_accepted", "gauge", "Problems and notices with this code that the site has accepted.");
+  add_entries(page, overview, {"accepted"});
+}
+
 // A metric of each backup, and the JSON pointer to its value in the overview
 struct BackupMetric {
   std::string_view name, pointer, help;
@@ -321,6 +345,7 @@ std::string metrics_text(const Service& service, const Gauges& gauges, Instant n
   add_by_cluster(page, clusters);
   const boost::json::value overview = service.overview(now, report_age);
   Health(overview).add(page);
+  add_checks(page, overview);
   add_backups(page, overview);
   add_failed_rehearsals(page, overview);
   add_expiries(page, expiries(gauges, overview));

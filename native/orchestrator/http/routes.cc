@@ -6,11 +6,13 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "base/printable.h"
 #include "orchestrator/http/error_status.h"
 #include "orchestrator/http/page.h"
 #include "orchestrator/http/roles.h"
 #include "orchestrator/http/status.h"
 #include "orchestrator/http/target.h"
+#include "orchestrator/timeline.h"
 #include "orchestrator/watch.h"
 #include "protocol/exchange.h"
 #include "protocol/fields.h"
@@ -190,7 +192,12 @@ Result<Service::Order> read_order(const Call& call) {
   const std::string by = call.request.peer ? call.request.peer->certname : call.request.account + "@" + call.service.certname();
   const auto module = call.query.find("module");
   const std::string input = (module == call.query.end() ? "" : module->second + "::") + call.segments.at(1);
-  return Service::Order{call.segments.at(0), input, by, *value, dry_run != nullptr && dry_run->get_bool(), call.request.address};
+  const auto remark = [&](const char* name) {
+    const auto found = call.query.find(name);
+    return found == call.query.end() ? "" : clipped(printable(found->second), Timeline::kTextBytes);
+  };
+  return Service::Order{call.segments.at(0), input, by, *value, dry_run != nullptr && dry_run->get_bool(), call.request.address,
+                        remark("person"), remark("reason")};
 }
 
 Response order(const Call& call) {

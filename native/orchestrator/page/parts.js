@@ -64,26 +64,50 @@ export function cell(label, ...content) {
 
 /** @param {Cluster} cluster */
 export function problems(cluster) {
-  return entries(cluster.problems.filter((one) => !isPlanned(one.health)));
+  return entries(cluster.problems.filter((one) => !isPlanned(one.health) && !one.cause), cluster);
 }
 
 /** @param {Cluster} cluster */
 export function plannedWork(cluster) {
-  return entries(cluster.problems.filter((one) => isPlanned(one.health)));
+  return entries(cluster.problems.filter((one) => isPlanned(one.health)), cluster);
 }
 
-/** @param {import('./feed.js').Problem[]} list */
-function entries(list) {
+/**
+ * @param {import('./feed.js').Problem[]} list
+ * @param {Cluster} cluster
+ */
+function entries(list, cluster) {
   const worst = [...list].sort((a, b) => rank(a.health) - rank(b.health));
   return worst.map((one) => element('li', { 'data-key': JSON.stringify([one.member, one.text]), class: 'signed' },
-    sign(one.health), element('span', {}, ...about(one.member), foreign(one.text), ...(one.detail ? ['; ', foreign(one.detail)] : []), ' ',
-      past(one.since_ms, 'for'), nextStep(one.next))));
+    sign(one.health), element('div', {}, ...about(one.member), foreign(one.text), ...(one.detail ? ['; ', foreign(one.detail)] : []), ' ',
+      past(one.since_ms, 'for'), label(one), nextStep(one.next), consequences(one, worst, cluster))));
+}
+
+/** @param {import('./feed.js').Check} entry */
+function label({ code, severity }) {
+  return code ? element('span', { class: 'quiet' }, ' [', foreign(`${severity}: ${code}`), ']') : null;
+}
+
+/**
+ * They stand without advice, below the last entry that has their cause's code.
+ * @param {import('./feed.js').Check} cause
+ * @param {import('./feed.js').Check[]} list
+ * @param {Cluster} cluster
+ */
+function consequences(cause, list, cluster) {
+  if (!cause.code || list.filter((one) => one.code === cause.code).pop() !== cause) return null;
+  const items = [
+    ...cluster.problems.filter((one) => one.cause === cause.code)
+      .map((one) => element('li', {}, ...about(one.member), foreign([one.text, one.detail].filter(Boolean).join('; ')), label(one))),
+    ...cluster.waits.filter((one) => one.cause === cause.code).map((one) => element('li', {}, 'the cluster waits for ', foreign(one.for), label(one))),
+  ];
+  return items.length === 0 ? null : element('ul', { class: 'consequences quiet', 'aria-label': 'Consequences' }, ...items);
 }
 
 /** @param {Cluster} cluster */
 export function notices(cluster) {
   return cluster.notices.map((one) => element('li', { 'data-key': JSON.stringify([one.member, one.text]) },
-    ...about(one.member), foreign(one.text), nextStep(one.next)));
+    ...about(one.member), foreign(one.text), label(one), nextStep(one.next)));
 }
 
 /** @param {string | null} next */
@@ -104,10 +128,12 @@ export function about(member) {
  * @param {Cluster} cluster
  */
 export function todo(cluster) {
-  return [...runs(cluster), ...cluster.waits.map((one) => element('li', { 'data-key': JSON.stringify([one.for, one.next]) },
+  const waits = cluster.waits.filter((one) => !one.cause);
+  return [...runs(cluster), ...waits.map((one) => element('li', { 'data-key': JSON.stringify([one.for, one.next]) },
     one.next ? element('p', {}, ...withCommands(one.next)) : null,
     element('p', {}, 'Waiting for ', foreign(one.for), ' ', past(one.since_ms, 'for')),
-    one.risk && one.risk !== 'none' ? element('p', {}, 'At risk: ', foreign(one.risk)) : null))];
+    one.risk && one.risk !== 'none' ? element('p', {}, 'At risk: ', foreign(one.risk)) : null,
+    consequences(one, waits, cluster)))];
 }
 
 /**
@@ -115,7 +141,8 @@ export function todo(cluster) {
  * @param {Cluster} cluster
  */
 function runs(cluster) {
-  const due = cluster.members.filter((one) => one.run !== null && one.agent !== 'running');
+  const explained = cluster.problems.filter((one) => one.cause).map((one) => one.member);
+  const due = cluster.members.filter((one) => one.run !== null && one.agent !== 'running' && !explained.includes(one.certname));
   return [...new Set(due.map((one) => one.run ?? ''))].map((reason) => {
     const those = due.filter((one) => one.run === reason), off = those.filter((one) => one.agent === 'disabled');
     return element('li', { 'data-key': JSON.stringify(['run', reason]) },
@@ -145,9 +172,16 @@ function withCommands(text) {
 
 /** @param {Cluster} cluster */
 export function members(cluster) {
-  const healthy = cluster.members.filter((one) => one.health === 'healthy').length;
+  return [count(cluster), cluster.paused && 'paused', cluster.accepted?.length && `${cluster.accepted.length} accepted`].filter(Boolean).join(', ');
+}
+
+/** @param {Cluster} cluster */
+function count(cluster) {
+  const unproven = cluster.problems.filter((one) => one.health === 'unknown').map((one) => one.member);
+  const serving = cluster.members.filter((one) => one.health === 'healthy');
+  const healthy = serving.filter((one) => !unproven.includes(one.certname)).length;
   const all = cluster.size ?? cluster.members.length;
   const away = cluster.members.filter((one) => one.health === 'maintenance').length;
   if (healthy === all || cluster.health === 'stopped') return `${all} members`;
-  return `${healthy} of ${all} members healthy${away > 0 ? `, ${away} in maintenance` : ''}`;
+  return `${healthy} of ${all} members ${healthy < serving.length ? 'known to be ' : ''}healthy${away > 0 ? `, ${away} in maintenance` : ''}`;
 }

@@ -13,15 +13,23 @@ const STATES = new Map([
   ['born', 'The cluster has a Primary component'],
   ['stopped', 'The cluster has no Primary component'],
 ]);
-const ORDER = /^(?!The )(.+?) sent (?:galera::)?(\w+)(.*)$/s;
-const JOB = /^job: ([^;]*); ((?:\w+|preview of a restore)(?:: [^;]*)?)(?=;|$)/;
 const ORDER_ID = / (?:\d+\.\d+|[0-9a-f]{12})(?=,|(?: \w+)?\))/g;
 
 /** @param {import('./feed.js').Event} event */
-export function plainText({ member, text }) {
-  if (member !== null) return text.startsWith('is asked to run') ? text.replace(ORDER_ID, '') : text;
-  const [, by, input, rest] = ORDER.exec(text) ?? [];
-  if (input !== undefined) return `${by} ran ` + `${COMMANDS.get(input) ?? input}${rest}`.replace(JOB, '$2 (sent to $1)');
-  return text.replace(/^The state of the cluster is '(\w+)'/, (all, state) => STATES.get(state) ?? all)
-    .replace(/^The cluster is unknown/, 'The health of the cluster is unknown');
+export function plainText(event) {
+  const { topic, value = '', text, changes = 1 } = event;
+  if (topic === 'command') return commandText(event);
+  if (topic === 'run') return text.replace(ORDER_ID, '');
+  const own = topic === 'health' && value === 'unknown' ? 'The health of the cluster is unknown' : topic === 'state' && STATES.get(value);
+  return own ? own + (changes > 1 ? ` (${changes} changes since the previous entry)` : '') : text;
+}
+
+/**
+ * The first answer to a job names its members, and the second repeats its summary.
+ * @param {import('./feed.js').Event} event
+ */
+function commandText({ by, person, input = '', value, answers = [], summary, reason }) {
+  const name = input.replace(/^galera::/, ''), command = [COMMANDS.get(name) ?? name, value].filter(Boolean).join(' ');
+  const parts = summary ? [`${summary} (sent to ${answers[0]})`, ...answers.slice(2)] : [[command, ...answers.slice(0, 1)].join(': '), ...answers.slice(1)];
+  return `${person ? `${person}@` : ''}${by} ran ${[...new Set([...parts, ...(reason ? [`reason: ${reason}`] : [])])].join('; ')}`;
 }

@@ -89,7 +89,7 @@ void Service::State::follow_members(Process& process, const boost::json::value& 
     }
     const auto& run = one.at("run");
     timeline.follow(member_of(one.at("member"), kRun),
-                    run.is_string() ? "is asked to run its agent, because " + std::string(run.get_string()) : "", now);
+                    run.is_string() ? "is asked to run its agent, because " + std::string(run.get_string()) : "", now, {{"topic", kRun}});
   }
   std::vector<Subject> missing;
   for (const auto& [subject, _] : timeline.known()) {
@@ -105,10 +105,10 @@ void Service::State::follow_changes(Process& process, const Told& told, const st
   Timeline& timeline = process.timeline;
   if (told.by_plan) follow_members(process, told.answer, now);
   const std::string state = process.engine->state_name();
-  if (!state.empty()) timeline.follow({"", "", kPlanState}, "The state of the cluster is '" + state + "'", now);
+  if (!state.empty()) timeline.follow({"", "", kPlanState}, "The state of the cluster is '" + state + "'", now, {{"topic", kPlanState}, {"value", state}});
   const std::string health = health_of(process, told, ages);
   const bool early = ages.find('-') != std::string::npos && (health == "unknown" || now < process.woken + kUntilHeard);
-  if (!early) timeline.follow({"", "", kHealth}, health_entry(health, *process.engine), now);
+  if (!early) timeline.follow({"", "", kHealth}, health_entry(health, *process.engine), now, {{"topic", kHealth}, {"value", health}});
   process.followed = true;
   if (timeline.staged()) tell(process);
 }

@@ -92,6 +92,24 @@ std::string timeline_entry(const Service::Order& order, const std::string& value
   return sent + (order.value.is_object() || order.value == true ? "" : value) + ": " + text;
 }
 
+boost::json::object timeline_fields(const Service::Order& order, const std::string& value, const boost::json::array& answers) {
+  boost::json::array kept;
+  std::size_t room = Timeline::kTextBytes;
+  for (const auto& answer : answers) {
+    if (room == 0) break;
+    kept.emplace_back(clipped(std::string(answer.as_string()), room));
+    room -= std::min(room, answer.as_string().size() + 1);
+  }
+  boost::json::object fields{{"topic", "command"}, {"by", order.by}, {"input", order.input}, {"answers", std::move(kept)}};
+  if (answers.empty() || !(order.value.is_object() || order.value == true)) fields["value"] = clipped(value.substr(1), Timeline::kTextBytes);
+  if (!order.person.empty()) fields["person"] = order.person;
+  if (!order.reason.empty()) fields["reason"] = order.reason;
+  // Only one that the plan has repeated: the rest of a value is not for all readers of the timeline.
+  const auto* summary = order.value.is_object() ? order.value.get_object().if_contains("summary") : nullptr;
+  if (summary != nullptr && answers.size() > 1 && answers[1] == *summary) fields["summary"] = clipped(std::string(summary->as_string()), Timeline::kTextBytes);
+  return fields;
+}
+
 // `galera::starts` is logged and shown as `starts`, unless the plan means another input by that.
 std::string shortest_name(const Process* process, const std::string& input) {
   const engine::PlanCode* plan = process == nullptr ? nullptr : process->program->find(process->declaration.plan);
@@ -148,7 +166,9 @@ Result<boost::json::value> Service::order(const Order& given, Instant now) {
              .input = order.input});
   if (answer && !order.dry_run) {
     Process& process = *state.served(order.title);
-    process.timeline.add(timeline_entry(order, state.shown_value(order, code), answer->at("answers").as_array()), state.latest);
+    const std::string value = state.shown_value(order, code);
+    const auto& answers = answer->at("answers").as_array();
+    process.timeline.add(timeline_entry(order, value, answers), state.latest, timeline_fields(order, value, answers));
     state.tell(process);
     state.revise(process);
   }

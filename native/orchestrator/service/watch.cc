@@ -6,6 +6,8 @@
 #include <boost/json/serialize.hpp>
 
 #include "engine/code.h"
+#include "engine/program.h"
+#include "orchestrator/checks.h"
 #include "orchestrator/service/service_state.h"
 #include "protocol/fields.h"
 #include "values/json.h"
@@ -121,6 +123,12 @@ bool has_health(const boost::json::object& object) {
   return health != nullptr && health->is_string() && std::find(kHealths.begin(), kHealths.end(), health->get_string()) != kHealths.end();
 }
 
+bool is_notice(const boost::json::value& one) {
+  const auto* its = one.if_object();
+  return its != nullptr && its->contains("member") && (its->at("member").is_null() || is_process(its->at("member"))) &&
+         its->contains("text") && its->at("text").is_string();
+}
+
 bool is_overview(const boost::json::value& answer) {
   const auto* all = answer.if_object();
   if (all == nullptr || !has_health(*all) || !all->contains("size") || !all->contains("decisions")) return false;
@@ -130,12 +138,7 @@ bool is_overview(const boost::json::value& answer) {
     const auto* its = one.if_object();
     return its != nullptr && its->contains("member") && is_process(its->at("member")) && its->contains("state") && its->contains("run") && has_health(*its);
   };
-  const auto is_notice = [](const boost::json::value& one) {
-    const auto* its = one.if_object();
-    return its != nullptr && its->contains("member") && (its->at("member").is_null() || is_process(its->at("member"))) &&
-           its->contains("text") && its->at("text").is_string();
-  };
-  const auto is_problem = [&](const boost::json::value& one) { return is_notice(one) && has_health(one.get_object()); };
+  const auto is_problem = [](const boost::json::value& one) { return is_notice(one) && has_health(one.get_object()); };
   if (const auto* notices = all->if_contains("notices")) {
     if (!notices->is_array() || !std::all_of(notices->get_array().begin(), notices->get_array().end(), is_notice)) return false;
   }
@@ -220,11 +223,12 @@ boost::json::array problems(const boost::json::value& answer, const Known& known
 }
 
 // Plans read no clock. A notice of something that may become overdue has `from_ms`, and is left out before that time.
-boost::json::array notices(const boost::json::value& answer, Instant now) {
-  const auto* given = answer.as_object().if_contains("notices");
+boost::json::array notices(const boost::json::value& answer, std::string_view name, Instant now) {
+  const auto* given = answer.as_object().if_contains(name);
   boost::json::array list;
-  if (given == nullptr) return list;
-  for (const auto& notice : given->as_array()) {
+  if (given == nullptr || !given->is_array()) return list;
+  for (const auto& notice : given->get_array()) {
+    if (!is_notice(notice)) continue;
     boost::json::object one = notice.as_object();
     const auto* from = one.if_contains("from_ms");
     if (from != nullptr && from->is_int64() && from->get_int64() > milliseconds(now)) continue;
@@ -251,7 +255,9 @@ boost::json::array backups(const boost::json::value& answer) {
 
 // One that the orchestrator finds itself, and not the plan.
 boost::json::object own_problem(std::string_view health, std::string_view text, std::string_view next) {
-  return {{"member", nullptr}, {"health", health}, {"text", text}, {"detail", nullptr}, {"next", next}, {"since_ms", nullptr}};
+  const bool failed = health == "failed";
+  return {{"code", failed ? "plan_failed" : "health_unknown"}, {"severity", failed ? "critical" : "warning"},
+          {"member", nullptr}, {"health", health}, {"text", text}, {"detail", nullptr}, {"next", next}, {"since_ms", nullptr}};
 }
 
 }  // namespace
@@ -324,13 +330,22 @@ values::Value Service::State::contacts(const Process& process, Instant now, std:
   return *all;
 }
 
-// What a function of the plan says of an operator input. One that fails says nothing: the input may be what ends an outage.
+// What the plan's functions of this name say of an operator input, joined; undef if none says anything. An heir's function
+// does not replace a private one of its parent. One that fails says nothing: the input may be what ends an outage.
 values::Value Service::State::consult(const Process& process, const char* function, std::string_view input, const values::Value& value, Instant now) const {
   if (!process.engine->has_function(function, 3) || process.engine->ended()) return {};
-  const auto answer = process.engine->ask(function, {values::Value::string(engine::without_module(input)), value, contacts(process, now, kReportAge)});
-  if (answer) return *answer;
-  log(LogLevel::error, process.declaration.title + ": the plan cannot check an operator input: " + answer.error().message);
-  return {};
+  std::set<std::string> names;
+  for (const auto& one : process.program->find(process.declaration.plan)->functions) {
+    if (engine::without_module(one.name) == function && one.parameters.size() == 3) names.insert(one.name);
+  }
+  if (names.empty()) names.insert(function);   // the process has become another plan
+  std::optional<std::string> text;
+  for (const auto& name : names) {
+    const auto answer = process.engine->ask(name, {values::Value::string(engine::without_module(input)), value, contacts(process, now, kReportAge)});
+    if (!answer) log(LogLevel::error, process.declaration.title + ": the plan cannot check an operator input: " + answer.error().message);
+    else if (answer->is(values::Kind::string)) text = (text ? *text + "; " : "") + values::to_string(*answer);
+  }
+  return text ? values::Value::string(*text) : values::Value();
 }
 
 Told Service::State::ask_overview(const Process& process, Instant now, std::chrono::milliseconds report_age) const {
@@ -444,18 +459,19 @@ boost::json::value Service::overview(std::string_view title, Instant now, std::c
   }
   const auto* bootstrapped = answer.as_object().if_contains("bootstrapped");
   const auto* paused = answer.as_object().if_contains("paused");
-  boost::json::array all_notices = notices(answer, now);
+  boost::json::array all_notices = notices(answer, "notices", now);
   if (const auto refused = state_->refused.find(title); refused != state_->refused.end()) {
-    all_notices.push_back({{"member", nullptr}, {"text", refused->second},
+    all_notices.push_back({{"code", "declaration_refused"}, {"severity", "warning"}, {"member", nullptr}, {"text", refused->second},
                            {"next", "correct the manifest, and run 'puppet agent -t' on the orchestrator's host"}});
   }
   boost::json::value shown = boost::json::object{
       {"cluster", process->declaration.title}, {"plan", process->declaration.plan}, {"revision", std::max(process->revision, process->shown)},
       {"health", health}, {"state", engine.state_name()}, {"size", answer.at("size")},
       {"problems", std::move(troubles)}, {"waits", of_all}, {"members", std::move(members)}, {"decisions", answer.at("decisions")},
-      {"notices", std::move(all_notices)}, {"backups", backups(answer)},
+      {"notices", std::move(all_notices)}, {"accepted", notices(answer, "accepted", now)}, {"backups", backups(answer)},
       {"paused", paused != nullptr && *paused == true},
       {"bootstrapped", bootstrapped != nullptr && *bootstrapped == true}};
+  classify_entries(shown.as_object(), answer.as_object());
   redact(shown);
   return shown;
 }

@@ -46,6 +46,28 @@ TEST(Timeline, KeepsTheLastEntriesAndTakesTheOthersOutOfTheStore) {
   EXPECT_THAT(transaction.past, ElementsAre(std::pair<std::string, std::uint64_t>("p", 3)));
 }
 
+TEST(Timeline, MembersNeverPushOutACommandAndTheStoreStaysSmall) {
+  Timeline timeline;
+  std::map<std::uint64_t, StoredEvent> store;
+  timeline.add("ops sent starts", at(0), {{"person", "ann"}});
+  for (int i = 1; i <= 3500; ++i) {
+    timeline.follow(kDb1, std::to_string(i), at(300 * i));
+    Transaction transaction;
+    timeline.stage("p", transaction);
+    timeline.committed();
+    for (const auto& row : transaction.events) store[row.id] = row;
+    for (const auto& [_, id] : transaction.past) store.erase(store.begin(), store.upper_bound(id));
+    ASSERT_LE(store.size(), 2001U);
+  }
+  Timeline restarted;
+  for (const auto& [_, row] : store) ASSERT_TRUE(restarted.restore(row).ok());
+  const auto events = restarted.describe();
+  EXPECT_EQ(events, timeline.describe());
+  EXPECT_THAT(events, SizeIs(1001));
+  EXPECT_EQ(events.back().at("id"), 1);
+  EXPECT_EQ(events.back().at("person"), "ann");
+}
+
 TEST(Timeline, ClipsTextsBetweenCharacters) {
   Timeline timeline;
   std::string text(499, 'x');

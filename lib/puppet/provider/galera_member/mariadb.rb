@@ -49,6 +49,7 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
     status = @outcome.status
     { 'synced' => status.synced?, 'started' => @started == true, 'failed' => @outcome.failed,
       'reason' => @outcome.reason || (waiting unless status.synced?), 'unkept' => @unkept,
+      'bad_settings' => @bad_settings,
       'progress' => (progress unless status.synced?), 'cluster_status' => status.cluster_status,
       'local_state' => status.local_state, 'cluster_size' => status.cluster_size, 'state_uuid' => status.state_uuid }
   end

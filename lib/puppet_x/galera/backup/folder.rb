@@ -60,8 +60,8 @@ module PuppetX
         def notice(datadir)
           return unless beside?(datadir)
 
-          "the repository #{location} is on the same file system as the data, and is lost with it; use a shared " \
-            'mount, S3 or SFTP'
+          { 'code' => 'repository_beside_data', 'next' => 'use a shared mount, S3 or SFTP',
+            'text' => "the repository #{location} is on the same file system as the data, and is lost with it" }
         end
 
         private

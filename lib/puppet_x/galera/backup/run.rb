@@ -156,13 +156,13 @@ module PuppetX
           expiry_failed(e)
         end
 
-        # The status divides a notice at its semicolon.
         def expiry_failed(error)
           return if @expiry_notice
 
           advice = error.is_a?(Denied) ? 'allow deletion, or set delete => false' : error.advice || 'check the storage'
-          @expiry_notice = "expired files are not removed: #{error.text.tr(';', ',')}; #{advice}"
-          Puppet.warning(@expiry_notice)
+          text = "expired files are not removed: #{error.text}"
+          @expiry_notice = { 'code' => 'expiry_failed', 'text' => text, 'next' => advice }
+          Puppet.warning("#{text}; #{advice}")
         end
       end
     end

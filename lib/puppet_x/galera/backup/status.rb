@@ -41,13 +41,14 @@ module PuppetX
           @file.remove
         end
 
-        # +backups+: the usable ones, oldest first.
-        def report(backups, notice)
+        # +backups+: the usable ones, oldest first. +remark+: 'code', 'text' and 'next', or nil.
+        def report(backups, remark)
           summary = { 'oldest' => backups.first, 'newest' => backups.last,
                       'verified' => backups.select(&:verified?).last }.transform_values { |one| brief(one) }
           summary.merge!('checked' => Time.now.to_i, 'count' => backups.size,
                          'unreplicated' => unreplicated(backups.last))
-          update { { 'repository' => summary, 'notice' => notice } }
+          sentence = remark && "#{remark['text'].tr(';', ',')}; #{remark['next']}" # for an orchestrator of 0.4.0
+          update { { 'repository' => summary, 'remark' => remark, 'notice' => sentence } }
         end
 
         def report_rehearsals(last, passed)
@@ -102,7 +103,7 @@ module PuppetX
 
         def unreplicated(manifest)
           tables = manifest&.unreplicated
-          { 'count' => tables.size, 'tables' => tables.first(5), 'member' => manifest.member } if tables&.any?
+          { 'count' => tables.size, 'tables' => tables.first(25), 'member' => manifest.member } if tables&.any?
         end
 
         def brief(manifest)

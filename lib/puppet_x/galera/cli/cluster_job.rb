@@ -3,6 +3,7 @@
 require 'json'
 require 'securerandom'
 require_relative '../doctor/cluster_checks'
+require_relative 'earlier_releases'
 require_relative 'health'
 require_relative 'job_summary'
 require_relative 'operator_errors'
@@ -37,11 +38,12 @@ module PuppetX
         @overview = with_puppet_errors { @api.overviews(@cluster, Health.new.max_age).first }
         request = { 'task' => @task, 'id' => @id, 'options' => JSON.generate(@options), **terms,
                     'unavailable' => names { |row| row['health'] != 'healthy' },
-                    'silent' => names { |row| !Doctor::ClusterChecks.reporting?(row) } }
+                    'silent' => names { |row| !reporting?(row) } }
         word = Cli::JobSummary.attach(request, @options) do |value|
-          OperatorWord.new(@api, @cluster, nil).say('job_requests', 'add --yes', done: apply, value: value)
+          OperatorWord.new(@api, @cluster, nil).say('job_requests', 'add --yes', done: apply, value: value) do |changed|
+            @members = runners(changed)
+          end
         end
-        @members = word['said'].first.split(', ')
         word.merge('said' => word['said'].drop(1))
       end
 
@@ -83,6 +85,16 @@ module PuppetX
 
       private
 
+      # A variable of the module has its name in front if an heir has one of the same name.
+      def runners(variables)
+        name, key = @task == 'restore' ? %w[restore job] : ['jobs', @task]
+        variables.fetch("galera::#{name}") { variables[name] }.dig(key, 'members')
+      end
+
+      def reporting?(row)
+        Doctor::ClusterChecks.reporting?(Cli::EarlierReleases.row(row))
+      end
+
       def names(&condition)
         @overview['members'].select(&condition).map { |row| row['certname'] }
       end
@@ -97,7 +109,7 @@ module PuppetX
         status = row.dig('jobs', @task)
         status = {} unless status && status['id'] == @id
         return status if @task == 'restore'
-        return GONE unless Doctor::ClusterChecks.reporting?(row)
+        return GONE unless reporting?(row)
         return status unless status['state'] == 'running' && status.dig('process', 'alive') == false
 
         { 'state' => 'failed', 'error' => "the job has died; see 'journalctl -u galera-job-#{@task}' there" }

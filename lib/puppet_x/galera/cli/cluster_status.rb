@@ -7,6 +7,7 @@ require_relative '../../plan/written_down'
 require_relative 'backup_status'
 require_relative 'health'
 require_relative 'local_status'
+require_relative 'terminal_status'
 require_relative 'told_cluster'
 
 module PuppetX
@@ -84,12 +85,14 @@ module PuppetX
                         .merge('role' => nil, 'state' => local ? local.state : written['states'].join(', '),
                                'writer' => local&.writer)
         { 'cluster' => written['variables']['cluster'], 'state' => nil, 'size' => nil, 'notices' => notices,
-          'members' => [member], 'backups' => [], 'decisions' => [], **verdict(written, waits_for, problems) }
+          'members' => [member], 'backups' => [], 'decisions' => [], 'paused' => notices.any?,
+          **verdict(written, waits_for, problems) }
       end
 
       def pause_notices(variables)
         text = variables.dig('the_outlook', 'pause', 'text') or return []
-        [{ 'member' => nil, 'text' => "at this node's last agent run, the cluster was #{text}",
+        [{ 'code' => 'paused', 'severity' => 'info', 'member' => nil,
+           'text' => "at this node's last agent run, the cluster was #{text}",
            'next' => "'puppet galera resume #{variables['cluster']} --yes' on the orchestrator's host ends the pause" }]
       end
 
@@ -106,7 +109,7 @@ module PuppetX
         healths = [('failed' if written.dig('ended', 'failed')), ('blocked' if waits_for.any?), 'healthy']
         { 'health' => Health.worst(healths + problems.map { |one| one['health'] }), 'waits_for' => waits_for,
           'doubts' => problems.map { |one| one['text'] },
-          'problems' => problems.map { |one| { 'member' => nil, 'detail' => nil, **one.slice('text', 'next') } } }
+          'problems' => problems.map { |one| { 'member' => nil, 'detail' => nil, **one } } }
       end
 
       # ---- for people
@@ -130,9 +133,13 @@ module PuppetX
         Plan::Table.lines([MEMBERS_HEADING, *rows]).join("\n")
       end
 
-      def table(status)
+      def text(status)
+        table(status, terminal: $stdout.tty?)
+      end
+
+      def table(status, terminal: false)
         lines = status['clusters'].flat_map do |cluster|
-          lines_of(cluster, status['source'] == 'this node' ? 'as seen from this node' : count_of(cluster))
+          lines_of(cluster, status['source'] == 'this node' ? 'as seen from this node' : count_of(cluster), terminal)
         end
         lines.unshift("(#{status['source']}: #{Plan::Table.printable(status['note'])})") if status['note']
         lines << 'no clusters are known' if status['clusters'].empty?
@@ -146,19 +153,27 @@ module PuppetX
         present = members.select { |member| member['role'] }.then { |cast| cast.empty? ? members : cast }
         return "#{present.size} of #{size} members" if health == 'healthy'
 
-        "#{present.count { |member| member['health'] == 'healthy' }} of #{size} members healthy"
+        healthy_count(present, size, cluster['problems'])
       end
 
-      def lines_of(cluster, count)
-        state = STATES.fetch(cluster['state'], cluster['state'])
-        head = "#{cluster['cluster']}: #{[cluster['health'], state, count].grep(/./).uniq.join(', ')}"
-        [Plan::Table.printable(head), *reasons_of(cluster).map { |text| "  #{Plan::Table.printable(text)}" },
-         *details_of(cluster).map { |line| "  #{line}" }]
+      def healthy_count(members, size, problems)
+        serving = members.filter_map { |member| member['certname'] if member['health'] == 'healthy' }
+        proven = serving - problems.filter_map { |one| one['member'] if one['health'] == 'unknown' }
+        "#{proven.size} of #{size} members #{'known to be ' unless proven == serving}healthy"
       end
 
-      def details_of(cluster)
-        Plan::Table.lines(rows_of(cluster['members'])) + writer_lines(cluster['members']) +
-          cluster['backups'].flat_map { |one| BackupStatus.lines(one) }
+      def headline(cluster, count)
+        accepted = cluster['accepted'].to_a.size
+        parts = [cluster['health'], STATES.fetch(cluster['state'], cluster['state']), count,
+                 ('paused' if cluster['paused']), ("#{accepted} accepted" if accepted.positive?)]
+        "#{cluster['cluster']}: #{parts.grep(/./).uniq.join(', ')}"
+      end
+
+      def lines_of(cluster, count, terminal)
+        view = Cli::TerminalStatus.new(cluster) if terminal
+        body = view ? view.entries + view.members : reasons_of(cluster) + Plan::Table.lines(rows_of(cluster['members']))
+        body += writer_lines(cluster['members']) + cluster['backups'].flat_map { |one| BackupStatus.lines(one) }
+        [headline(cluster, count), *body.map { |line| "  #{line}" }].map { |line| Plan::Table.printable(line) }
       end
 
       def writer_lines(members)

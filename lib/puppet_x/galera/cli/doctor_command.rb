@@ -6,6 +6,7 @@ require_relative '../doctor/member_checks'
 require_relative '../doctor/report'
 require_relative '../system/duration'
 require_relative 'doctor_job'
+require_relative 'earlier_releases'
 
 module PuppetX
   module Galera
@@ -20,37 +21,39 @@ module PuppetX
         def initialize(options)
           @noop = options[:noop]
           @seconds = Duration.seconds('--timeout', options[:timeout] || DEFAULT_TIMEOUT)
-          @ignored = options[:ignore].to_s.split(',').map { |name| known(name.strip) }
+          @ignored = options[:ignore].to_s.split(',').map(&:strip)
           @bundle = options[:bundle] && Doctor::Bundle.new(options[:bundle])
           @api = Plan::Operator.at(options[:orchestrator])
         end
 
         def call(cluster)
           with_puppet_errors do
-            job = DoctorJob.new(@api, overview_of(cluster))
+            overview = overview_of(cluster)
+            check_ignored(overview['checks'].keys)
+            job = DoctorJob.new(@api, overview)
             @noop ? job.preview : report(cluster, job.results(@seconds))
           end
         end
 
         private
 
-        def known(name)
-          return name if CHECKS.include?(name)
-
-          raise ArgumentError, "--ignore: there is no check #{name.inspect}; the checks are #{CHECKS.join(', ')}"
+        def check_ignored(codes)
+          name = (@ignored - CHECKS - codes).first or return
+          more = ', and the codes of docs/checks.md' if codes.any?
+          raise ArgumentError, "--ignore: there is no check #{name.inspect}; the checks are #{CHECKS.join(', ')}#{more}"
         end
 
         def overview_of(cluster)
-          @api.overviews(cluster, Health.new.max_age).first
+          EarlierReleases.overview(@api.overviews(cluster, Health.new.max_age).first)
         end
 
         def report(cluster, results)
           overview = overview_of(cluster)
           orchestrators = @api.orchestrators
           all = { nil => Doctor::ClusterChecks.new(overview, orchestrators).call }.merge(results)
-          @bundle&.write(Doctor::Report.of(all, []), results,
+          @bundle&.write(Doctor::Report.of(all, [], overview.slice('checks')), results,
                          overview: overview, orchestrators: orchestrators, timeline: @api.timeline(cluster))
-          { 'cluster' => cluster, 'bundle' => @bundle&.path }.merge(Doctor::Report.of(all, @ignored))
+          { 'cluster' => cluster, 'bundle' => @bundle&.path }.merge(Doctor::Report.of(all, @ignored, overview))
         end
       end
     end

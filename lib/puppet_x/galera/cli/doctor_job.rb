@@ -26,11 +26,11 @@ module PuppetX
         def results(seconds)
           return by_member { unchecked('not asked', 'leave out --timeout 0') } if seconds.zero?
 
-          remarks = @job.submit['said']
+          @job.submit
           statuses = await(seconds)
           by_member do |row|
             status = statuses[row['certname']]
-            status ? answer(row, status) : left_out(row, remarks)
+            status ? answer(row, status) : left_out(row)
           end
         rescue Puppet::Error => e
           cause = e.cause
@@ -65,15 +65,14 @@ module PuppetX
           end
         end
 
-        def left_out(row, remarks)
-          name = "#{row['certname']} "
-          remark = remarks.find { |text| text.start_with?(name) }
-          return unchecked(remark.delete_prefix(name), "run 'puppet agent -t' there, #{AGAIN}") if remark
-
-          if Doctor::ClusterChecks.reporting?(row)
-            unchecked('is in maintenance, or not known to be healthy', "bring it back into service, #{AGAIN}")
-          else
+        def left_out(row)
+          if !Doctor::ClusterChecks.reporting?(row)
             unchecked('no watcher reports', "check the machine and galera-watch, #{AGAIN}")
+          elsif row['health'] == 'healthy' && row['planned'] != 'maintenance'
+            unchecked('has an earlier release of the module, or its last report is out of date',
+                      "run 'puppet agent -t' there, #{AGAIN}")
+          else
+            unchecked('is in maintenance, or not known to be healthy', "bring it back into service, #{AGAIN}")
           end
         end
 

@@ -19,7 +19,7 @@ module PuppetX
           when Plan::Operator::NotTaken then error.code == 'malformed' ? 'invalid-input' : 'refused'
           when Plan::Operator::UnknownCluster then 'unknown-cluster'
           when Plan::Operator::Failed then 'unavailable'
-          else error.message.start_with?('Refused: ') ? 'refused' : kind(error.cause)
+          else kind(error.cause)
           end
         end
       end

@@ -15,12 +15,13 @@ module PuppetX
         include OperatorErrors
 
         DEFAULT_LIMIT = 50
-        # The orchestrator keeps this many for each cluster.
+        # The orchestrator keeps this many commands for each cluster, and as many other entries.
         KEPT = 1000
 
         def self.text(result)
           rows = result['events'].map do |event|
-            [event['time'], event['by'], event.values_at('member', 'text').compact.join(' ')]
+            [event['time'], event.values_at('person', 'by').compact.join('@'),
+             event.values_at('member', 'text').compact.join(' ')]
           end
           table = rows.empty? ? ['no entries'] : Plan::Table.lines([%w[TIME BY EVENT], *rows])
           [*result['notes'], *table].join("\n")
@@ -47,7 +48,7 @@ module PuppetX
           return ["The last #{@limit} of #{events.size} entries; --limit shows more."] if events.size > @limit
           return [] if recent.size < KEPT
 
-          ["Only the last #{KEPT} entries are kept; 'journalctl -u plan-orchestrator' may have older commands."]
+          ["Only the last #{KEPT} commands and #{KEPT} other entries are kept; the orchestrator's journal may have more."]
         end
 
         def milliseconds(text)

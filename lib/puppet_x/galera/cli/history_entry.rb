@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'time'
+require_relative 'earlier_releases'
 
 module PuppetX
   module Galera
@@ -18,29 +19,37 @@ module PuppetX
                    'armed' => 'A member is bootstrapping the cluster',
                    'born' => 'The cluster has a Primary component',
                    'stopped' => 'The cluster has no Primary component' }.freeze
-        ORDER = /\A(?!The )(.+?) sent (?:galera::)?(\w+)(.*)\z/m.freeze
-        # The members of a job, and its JobSummary
-        JOB = /\Ajob: ([^;]*); ((?:\w+|preview of a restore)(?:: [^;]*)?)(?=;|\z)/.freeze
         ORDER_ID = / (?:\d+\.\d+|\h{12})(?=,|(?: \w+)?\))/.freeze
 
-        def self.of(event)
-          by, text = event['member'] ? [nil, of_member(event['text'])] : of_cluster(event['text'])
-          { 'time' => Time.at(event['at_ms'] / 1000).utc.iso8601, 'by' => by, 'member' => event['member'],
-            'text' => text }
+        def self.of(stored)
+          event = EarlierReleases.event(stored)
+          { 'time' => Time.at(event['at_ms'] / 1000).utc.iso8601, 'by' => event['by'], 'member' => event['member'],
+            'text' => text(event) || event['text'], 'person' => event['person'], 'reason' => event['reason'] }
         end
 
-        def self.of_member(text)
-          text.start_with?('is asked to run') ? text.gsub(ORDER_ID, '') : text
+        def self.text(event)
+          case event['topic']
+          when 'command' then command(event)
+          when 'run' then event['text'].gsub(ORDER_ID, '')
+          when 'state' then with_changes(STATES[event['value']], event)
+          when 'health' then with_changes('The health of the cluster is unknown', event) if event['value'] == 'unknown'
+          end
         end
 
-        def self.of_cluster(text)
-          order = ORDER.match(text)
-          return [order[1], "#{COMMANDS[order[2]] || order[2]}#{order[3]}".sub(JOB, '\2 (sent to \1)')] if order
-
-          plain = text.sub(/\AThe state of the cluster is '(\w+)'/) { |all| STATES[Regexp.last_match(1)] || all }
-          [nil, plain.sub(/\AThe cluster is unknown/, 'The health of the cluster is unknown')]
+        def self.with_changes(text, event)
+          text && event['changes'].to_i > 1 ? "#{text} (#{event['changes']} changes since the previous entry)" : text
         end
-        private_class_method :of_member, :of_cluster
+
+        # The first answer to a job names its members, and the second repeats its JobSummary.
+        def self.command(event)
+          first, *rest = event['answers']
+          input = event['input'].delete_prefix('galera::')
+          name = [COMMANDS.fetch(input, input), event['value']].compact.join(' ')
+          parts = [[name, first].compact.join(': '), *rest]
+          parts = ["#{event['summary']} (sent to #{first})", *rest.drop(1)] if event['summary']
+          (parts | [event['reason'] && "reason: #{event['reason']}"].compact).join('; ')
+        end
+        private_class_method :text, :with_changes, :command
       end
     end
   end

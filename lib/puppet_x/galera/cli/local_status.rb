@@ -11,9 +11,15 @@ module PuppetX
     class LocalStatus
       # A donor has all data, and serves.
       SERVING = %w[Primary/Synced Primary/Donor/Desynced].freeze
-      OBSTACLES = { 'full_disk' => 'has a full disk', 'rejects_queries' => 'rejects queries',
-                    'connections_full' => 'has reached max_connections',
-                    'writes_stalled' => 'commits nothing, although writes are waiting' }.freeze
+      # By the watcher's field: the code and the text
+      OBSTACLES = { 'full_disk' => ['disk_full', 'has a full disk'],
+                    'rejects_queries' => ['queries_rejected', 'rejects queries'],
+                    'connections_full' => ['connections_full', 'has reached max_connections'],
+                    'writes_stalled' => ['writes_stalled', 'commits nothing, although writes are waiting'] }.freeze
+      # A member cannot read the plan's table. spec/orchestrator/checks_spec.rb compares the two.
+      SEVERITIES = { 'disk_full' => 'critical', 'writes_stalled' => 'critical', 'queries_rejected' => 'warning',
+                     'connections_full' => 'warning', 'clients_refused' => 'warning', 'member_down' => 'warning',
+                     'maintenance' => 'info' }.freeze
       ASK = "run 'puppet galera status' on the orchestrator's host"
 
       def initialize(cluster, service, arbitrator: false)
@@ -55,13 +61,16 @@ module PuppetX
       end
 
       def own_problem
-        return problem('maintenance', 'this member is in maintenance', ASK) if in_maintenance?
-        return problem('degraded', "this member is #{state}", how_to_start) unless serving?
+        return problem('maintenance', 'this member is in maintenance', ASK, 'maintenance') if in_maintenance?
+        return problem('degraded', "this member is #{state}", how_to_start, 'member_down') unless serving?
 
         seen = report['seen'] || {}
-        obstacle = OBSTACLES.find { |field, _| seen[field] }&.last
-        obstacle = "does not serve clients: #{seen['client_reason']}" if seen['client'] == 'refused'
-        problem('degraded', "this member #{obstacle}", ASK) if obstacle
+        code, text = OBSTACLES.find { |field, _| seen[field] }&.last
+        if seen['client'] == 'refused'
+          code = 'clients_refused'
+          text = "does not serve clients: #{seen['client_reason']}"
+        end
+        problem('degraded', "this member #{text}", ASK, code) if code
       end
 
       def how_to_start
@@ -88,8 +97,9 @@ module PuppetX
         @report ||= WatcherReport.all.find { |one| one['cluster'] == @cluster } || {}
       end
 
-      def problem(health, text, step)
-        { 'health' => health, 'text' => text, 'next' => step }
+      # An entry that only repeats the orchestrator's health has no code.
+      def problem(health, text, step, code = nil)
+        { 'code' => code, 'severity' => SEVERITIES[code], 'health' => health, 'text' => text, 'next' => step }
       end
     end
   end

@@ -13,7 +13,8 @@ module PuppetX
       def with_puppet_errors(note = nil)
         yield
       rescue Plan::Operator::NotTaken => e
-        raise Puppet::Error, [e.message, e.help].reject { |text| text.to_s.empty? }.join('; ')
+        help = e.code == 'refused' ? 'nothing was changed' : e.help # the name of the plan's action helps no operator
+        raise Puppet::Error, [e.message, help].reject { |text| text.to_s.empty? }.join('; ')
       rescue Plan::Operator::Failed, Plan::Operator::UnknownCluster => e
         raise Puppet::Error, [e.message, note].compact.join('; ')
       end

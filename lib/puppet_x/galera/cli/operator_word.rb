@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../../plan/table'
+require_relative 'earlier_releases'
 require_relative 'operator_errors'
 
 module PuppetX
@@ -22,10 +23,17 @@ module PuppetX
       #   {'cluster' => 'c1', 'member' => 'db3', 'done' => false, 'by' => 'puppet.example.com',
       #    'said' => ['db3 was Primary when it last reported, at position 100 of …'], 'waits_for' => ['…'],
       #    'to_do_it' => 'puppet galera exclude c1 db3 --yes'}
+      #
+      # Yields the plan's variables that have changed.
       def say(input, command, done:, value: @member)
         told = with_puppet_errors { @api.order(@cluster, input, value, dry_run: !done) }
+        yield told['after']['variables'] if block_given?
         { 'cluster' => @cluster, 'member' => @member, 'done' => done, 'by' => told['by'], 'said' => told['answers'],
           'waits_for' => told['after']['waiting'].map { |one| one['text'] }, 'to_do_it' => (command unless done) }
+      end
+
+      def check_bootstrap
+        with_puppet_errors { Cli::EarlierReleases.check_bootstrap(@api.overviews(@cluster, 1).first) }
       end
 
       def self.text(word)

@@ -2,6 +2,7 @@
 
 require 'time'
 require_relative 'cluster_status'
+require_relative 'earlier_releases'
 require_relative 'operator_errors'
 require_relative 'operator_word'
 require_relative 'progress'
@@ -16,8 +17,6 @@ module PuppetX
 
       MAX_REASON = 200
       MAX_SECONDS = 366 * 86_400
-      # plans/cluster/progress.plan has this reason for an agent run.
-      OUTDATED = 'what its server offers has changed'
       UPDATE_SECONDS = 30
       ACCEPTED = "the request was accepted, and the work goes on: 'puppet galera status' shows its progress"
 
@@ -81,7 +80,7 @@ module PuppetX
         lines << 'finished' if result['finished']
         if result['status']
           lines << 'not finished; the status of the cluster is:'
-          lines << ClusterStatus.table(result['status'])
+          lines << ClusterStatus.text(result['status'])
         end
         lines.join("\n")
       end
@@ -172,7 +171,7 @@ module PuppetX
       # The operator may just have moved the writer, which the plan only learns from an agent run.
       def await_updates
         current = lambda do |overview|
-          overview['members'].none? { |row| row['run'].to_s.include?(OUTDATED) && !row['run_obstacle'] }
+          overview['members'].none? { |row| Cli::EarlierReleases.row(row)['announcement_due'] && !row['run_obstacle'] }
         end
         with_puppet_errors do
           @progress.follow(UPDATE_SECONDS, &current) unless current.call(@api.overviews(@cluster, 1).first)

@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../../plan/table'
+require_relative 'earlier_releases'
 
 module PuppetX
   module Galera
@@ -49,7 +50,7 @@ module PuppetX
 
       # Why no agent run starts there by itself
       def hint(member)
-        obstacle = member.fetch('run_obstacle') { known_obstacle(member) } if needs_run?(member)
+        obstacle = Cli::EarlierReleases.run_obstacle(member) if needs_run?(member)
         obstacle ? "; #{obstacle}" : ''
       end
 
@@ -59,13 +60,6 @@ module PuppetX
         return true if member['run'] || !NEEDS_NOTHING.include?(member['health'])
 
         member['planned'] && member['state'] != member['health']
-      end
-
-      # An orchestrator before release 0.4.0 sends no `run_obstacle`.
-      def known_obstacle(member)
-        return "its agent is disabled, run 'puppet agent --enable' there" if member['agent'] == 'disabled'
-
-        "it has no watcher, run 'puppet agent -t' there" unless member['watched']
       end
     end
   end

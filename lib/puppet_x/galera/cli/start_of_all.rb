@@ -24,11 +24,19 @@ module PuppetX
         with_puppet_errors do
           @progress.say(@api.order(@cluster, 'starts', true)['answers'].join('; '))
           last = until_all_serve
-          ClusterStatus.of_overviews([last]).merge(Health.settled?(last) ? { 'finished' => true } : {})
+          status = ClusterStatus.of_overviews([last])
+          Health.settled?(last) ? finished(status) : status
         end
       end
 
       private
+
+      # Without watchers the health stays unknown, although the start has worked. `health` gives the exit code.
+      def finished(status)
+        codes = status['clusters'].first['problems'].map { |problem| problem['code'] }
+        health = (codes.uniq - ['maintenance']) == ['no_watcher'] ? 'healthy' : status['health']
+        status.merge('finished' => true).tap { |result| result.define_singleton_method(:health) { health } }
+      end
 
       def until_all_serve
         @progress.follow(@patience) do |now|

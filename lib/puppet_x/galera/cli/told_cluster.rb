@@ -2,6 +2,7 @@
 
 require 'time'
 require_relative 'backup_status'
+require_relative 'earlier_releases'
 require_relative 'health'
 
 module PuppetX
@@ -9,8 +10,10 @@ module PuppetX
     # One cluster as its orchestrator tells it (docs/orchestrator.openapi.yaml, Overview), in the words of `status`. The
     # orchestrator has judged how it is.
     class ToldCluster
+      ENTRY = %w[code severity cause health member text detail for risk next].freeze
+
       def initialize(overview, now: Time.now)
-        @overview = overview
+        @overview = Cli::EarlierReleases.overview(overview)
         @now = now
       end
 
@@ -19,8 +22,8 @@ module PuppetX
         @overview.slice('cluster', 'health', 'state', 'size', 'paused', 'decisions')
                  .merge('waits_for' => @overview['waits'].map { |wait| wait['text'] },
                         'doubts' => @overview['problems'].map { |problem| doubt(problem) },
-                        'problems' => @overview['problems'].map { |one| one.slice('member', 'text', 'detail', 'next') },
-                        'notices' => @overview.fetch('notices', []),
+                        **@overview.slice('problems', 'waits', 'notices', 'accepted')
+                                   .transform_values { |list| list.map { |one| one.slice(*ENTRY) } },
                         'backups' => BackupStatus.from_overview(@overview.fetch('backups', [])),
                         'members' => @overview['members'].map { |member| member(member) })
       end
@@ -29,7 +32,7 @@ module PuppetX
 
       def member(told)
         told.slice('certname', 'resource', 'role', 'plan', 'state', 'position', 'old_position', 'replication', 'run',
-                   'planned', 'run_obstacle', 'health', 'writer', 'proxies')
+                   'planned', 'run_obstacle', 'health', 'writer', 'proxies', 'address', 'release')
             .merge('seen' => time(told['heard_ms'])&.iso8601)
       end
 

@@ -52,7 +52,7 @@ module PuppetX
             next if missing_with_schema?(key, found)
 
             finding = kind(found) == :unreadable ? damage(key, found, member) : deviation(key, found, member)
-            finding && { 'key' => key, 'replicated' => true, 'rivals' => [] }.merge(finding)
+            finding && { 'key' => key, 'table' => Table.name_of(key), 'replicated' => true, 'rivals' => [], **finding }
           end
         end
 

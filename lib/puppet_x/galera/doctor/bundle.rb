@@ -14,7 +14,7 @@ module PuppetX
         MEMBER = %w[certname role plan state health position old_position replication heard_ms watched agent pause
                     rebuild planned].freeze
         BACKUP = %w[name count oldest newest verified due_ms restorable].freeze
-        ENTRY = %w[check members member at_ms].freeze
+        ENTRY = %w[check code severity members member at_ms].freeze
         # The module's messages quote errors, resource titles and operators' reasons only after one of these.
         QUOTED = /(?:: |; | \(|\[).*/m.freeze
 

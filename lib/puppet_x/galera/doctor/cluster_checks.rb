@@ -5,11 +5,14 @@ module PuppetX
     module Doctor
       # What the orchestrator's answers show: all that the status reports, and precautions that are missing.
       class ClusterChecks
+        # The groups of codes that --ignore takes
         CHECKS = %w[health notices agents backup standby].freeze
+        GROUPS = { 'agent_noop' => 'agents', 'agent_runs_off' => 'agents', 'no_backup' => 'backup',
+                   'backup_untested' => 'backup', 'standby' => 'standby' }.freeze
 
         # A member stays 'watched' after its machine has gone silent.
         def self.reporting?(row)
-          row['watched'] && !row['run_obstacle'].to_s.start_with?('it does not report')
+          row['watched'] && row['reporting']
         end
 
         # Both as in docs/orchestrator.openapi.yaml
@@ -20,19 +23,21 @@ module PuppetX
 
         def call
           unknown, problems = @overview['problems'].partition { |one| one['health'] == 'unknown' }
-          waits = @overview['waits'].map { |one| entry('health', "the cluster waits for #{one['for']}", one['next']) }
-          reported = waits + copied('health', problems) + copied('notices', @overview['notices'].to_a)
-          { 'findings' => reported + agents + backups + standby, 'unchecked' => copied('health', unknown) + unwatched }
+          waits = @overview['waits'].map { |one| one.merge('text' => "the cluster waits for #{one['for']}") }
+          reported = copied('health', waits + problems) + copied('notices', @overview['notices'].to_a)
+          { 'findings' => reported + backups + standby, 'unchecked' => copied('health', unknown) + unwatched }
         end
 
         private
 
-        def entry(check, text, fix, member = nil)
-          { 'check' => check, 'member' => member, 'text' => text, 'next' => fix }
+        def entry(code, text, fix)
+          { 'check' => GROUPS[code], 'code' => code, 'member' => nil, 'text' => text, 'next' => fix }
         end
 
-        def copied(check, entries)
-          entries.map { |one| entry(check, one['text'], one['next'], one['member']) }
+        def copied(group, entries)
+          entries.map do |one|
+            { 'check' => GROUPS.fetch(one['code'], group), **one.slice('code', 'severity', 'member', 'text', 'next') }
+          end
         end
 
         def watched
@@ -40,35 +45,30 @@ module PuppetX
         end
 
         def unwatched
-          watched.empty? ? [entry('backup', 'no watcher reports the backups', 'start galera-watch on the members')] : []
-        end
+          return [] if watched.any?
 
-        # A disabled agent is among the notices.
-        def agents
-          watched.select { |row| row['run_obstacle'] && row['agent'] != 'disabled' }.map do |row|
-            entry('agents', "would not recover by itself: #{row['run_obstacle'].split(', ').first}",
-                  "remove 'noop' or 'agent_runs => false'", row['certname'])
-          end
+          [entry('no_backup', 'no watcher reports the backups', 'start galera-watch on the members')]
         end
 
         def backups
           all = @overview['backups'].to_a
           return all.filter_map { |backup| untested(backup) } if all.any? || watched.empty?
 
-          [entry('backup', 'no member reports a backup', 'declare a galera::backup (docs/backup.md)')]
+          [entry('no_backup', 'no member reports a backup', 'declare a galera::backup (docs/backup.md)')]
         end
 
         # Without binary logs there is nothing to replay, and a verification is the whole restore.
         def untested(backup)
           name, rehearsal = backup.values_at('name', 'rehearsal')
           if !backup['newest']
-            entry('backup', "no backup '#{name}' is known yet", "run 'puppet galera backup #{@overview['cluster']}'")
+            entry('no_backup', "no backup '#{name}' is known yet",
+                  "run 'puppet galera backup #{@overview['cluster']}'")
           elsif rehearsal && !rehearsal['passed']
-            entry('backup', "no rehearsed restore of '#{name}' has passed",
+            entry('backup_untested', "no rehearsed restore of '#{name}' has passed",
                   "run 'puppet galera backups #{name} --rehearse' on a member, when there are two backups with no " \
                   'restore between them')
           elsif !rehearsal && !backup['verified']
-            entry('backup', "no backup '#{name}' is verified",
+            entry('backup_untested', "no backup '#{name}' is verified",
                   "run 'puppet galera backups #{name} --verify newest' on a member")
           end
         end

@@ -6,6 +6,7 @@ require_relative '../member/peer_probe'
 require_relative '../system/reach'
 require_relative '../upgrade/upgrade_check'
 require_relative 'facts'
+require_relative 'table_list'
 require_relative 'tables'
 
 module PuppetX
@@ -16,6 +17,7 @@ module PuppetX
         CHECKS = %w[ports weight engines primary_keys room upgrade].freeze
         # The watcher drops a status file of more than 16 KiB.
         MAX_BYTES = 600
+        MAX_LIST_BYTES = 3000
 
         # +context+: the Doctor_context of the member's plan.
         def initialize(server, context)
@@ -29,7 +31,7 @@ module PuppetX
 
           result = { 'findings' => [], 'unchecked' => [] }
           CHECKS.each do |check|
-            send(check).each { |text, fix| result['findings'] << entry(check, text, fix) }
+            send(check).each { |text, fix, more| result['findings'] << entry(check, text, fix).merge(more.to_h) }
           rescue Puppet::Error, SystemCallError, Server::Unreadable => e
             result['unchecked'] << entry(check, "the check failed: #{e.message}", 'remove the cause, and try again')
           end
@@ -84,10 +86,8 @@ module PuppetX
           return [] if names.empty?
 
           Puppet.notice("#{what}: #{names.join(', ')}")
-          bytes = 0
-          shown = names.take_while { |name| (bytes += name.bytesize + 2) <= MAX_BYTES - 150 }
-          shown << "#{names.size} in all (see 'journalctl -u galera-job-doctor' there)" if shown.size < names.size
-          [["#{what}: #{shown.join(', ')}", fix]]
+          list = TableList.new(what, names, names.size)
+          [[list.text, fix, list.fields(MAX_LIST_BYTES)]]
         end
 
         def room

@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../../plan/table'
+require_relative 'check_table'
 
 module PuppetX
   module Galera
@@ -8,28 +9,35 @@ module PuppetX
       # Merges the results of the cluster's and the members' checks. What several members have in common stands once.
       module Report
         # +results+: by certname, or nil for the cluster.
-        def self.of(results, ignored)
-          findings = merged(results, 'findings', ignored)
-          unchecked = merged(results, 'unchecked', ignored)
+        def self.of(results, ignored, overview = {})
+          table = CheckTable.new(overview)
+          findings = merged(results, 'findings', ignored, table)
+          unchecked = merged(results, 'unchecked', ignored, table)
           health = unchecked.empty? ? 'healthy' : 'unknown'
           { 'health' => findings.empty? ? health : 'at_risk', 'findings' => findings, 'unchecked' => unchecked,
-            'ignored' => ignored }
+            'ignored' => ignored, 'accepted' => table.accepted }
         end
 
         def self.text(report)
-          count = report['findings'].size
-          all = ["#{report['cluster']}: #{count.zero? ? 'no' : count} problem#{'s' unless count == 1} found",
-                 *lines(report['findings'])]
+          all = ["#{report['cluster']}: #{verdict(report)}", *lines(report['findings'])]
           all.push('not checked:', *lines(report['unchecked'])) if report['unchecked'].any?
-          all << "ignored: #{report['ignored'].join(', ')}" if report['ignored'].any?
+          report.slice('ignored', 'accepted').each { |key, codes| all << "#{key}: #{codes.join(', ')}" if codes.any? }
           all << "for a bug report: #{report['bundle']}" if report['bundle']
           all.map { |line| Plan::Table.printable(line) }.join("\n")
         end
 
-        def self.merged(results, list, ignored)
+        def self.verdict(report)
+          count = report['findings'].size
+          return "#{count} problem#{'s' unless count == 1} found" if count.positive?
+
+          report['unchecked'].empty? ? 'no problems found' : 'not everything could be checked'
+        end
+
+        def self.merged(results, list, ignored, table)
           all = results.flat_map { |name, result| result.fetch(list, []).map { |one| { 'member' => name }.merge(one) } }
-          kept = all.reject { |one| ignored.include?(one['check']) }
-          kept.group_by { |one| one.slice('check', 'text', 'next') }.map do |common, group|
+          kept = all.filter_map { |one| table.apply(one) }
+                    .select { |one| (ignored & one.values_at('check', 'code')).empty? }
+          kept.group_by { |one| one.slice('check', 'code', 'severity', 'text', 'next') }.map do |common, group|
             common.merge('members' => group.filter_map { |one| one['member'] })
           end
         end
@@ -37,10 +45,11 @@ module PuppetX
         def self.lines(entries)
           entries.flat_map do |one|
             where = "#{one['members'].join(', ')}: " if one['members'].any?
-            ["  [#{one['check']}] #{where}#{one['text']}", one['next'] && "    next: #{one['next']}"].compact
+            code = " [#{one['severity']}: #{one['code']}]" if one['severity']
+            ["  [#{one['check']}] #{where}#{one['text']}#{code}", one['next'] && "    next: #{one['next']}"].compact
           end
         end
-        private_class_method :merged, :lines
+        private_class_method :verdict, :merged, :lines
       end
     end
   end

@@ -34,6 +34,8 @@ module PuppetX
 
       # What it says when its donor could not send: while another member joins, for instance, no tables can be locked.
       NOTHING_SENT = /Will never receive state/.freeze
+      TRANSFER_ADVICE = "The state transfer has failed. Check that the donor reaches this member's ports 4444 and " \
+                        "4568; the donor's log has the error."
 
       # What it says when it was sent less than announced, which happens when the donor itself has just joined. The
       # server runs on, but has left the group.
@@ -95,7 +97,7 @@ module PuppetX
                  (telling.empty? ? lines : telling).last(QUOTED_LINES)
         said = quoted.map { |line| ClientWords.without_values(line.strip) }
         ["#{@unit.name} is #{look.active_state}/#{look.sub_state} (#{look.result})", *said,
-         *DataRelease.advice(telling.join("\n"))].join("\n  ")
+         *DataRelease.advice(telling.join("\n")), *(TRANSFER_ADVICE if telling.any?(NOTHING_SENT))].join("\n  ")
       end
 
       def check

@@ -38,8 +38,8 @@ module PuppetX
       def contradiction
         return unless resource[:config_file]
 
-        ServerSettings.new(resource[:config_file], service: resource[:service], server: server, state: state)
-                      .contradiction
+        settings = ServerSettings.new(resource[:config_file], service: resource[:service], server: server, state: state)
+        settings.contradiction.tap { @bad_settings = settings.bad_settings? }
       end
 
       # Before a start: what the server makes of such data shows later, if at all.

@@ -48,6 +48,11 @@ module PuppetX
         ask unless @checked.unchanged?
       end
 
+      # Whether that contradiction lies in the user's settings, so that the last good ones may help.
+      def bad_settings?
+        !@bad_settings.nil?
+      end
+
       private
 
       def ask
@@ -55,10 +60,11 @@ module PuppetX
         found = answer(said)
         wanted = answer(@command.run("--defaults-file=#{@file}", last: ServerCommand::HELP)) if found.is_a?(Answer)
         refused = [found, wanted].grep(String).first || RefusedSettings.new(@server.datadir).in(said.err)
-        return "mariadbd does not accept its configuration: #{refused}" if refused
+        return @bad_settings = "mariadbd does not accept its configuration: #{refused}" if refused
         return 'this mariadbd was built without Galera' unless found.settings.key?('wsrep_on')
 
-        reason = against_itself(wanted) || explain(found, wanted) || without_library(found) || without_script(found)
+        @bad_settings = against_itself(wanted)
+        reason = @bad_settings || explain(found, wanted) || without_library(found) || without_script(found)
         remember(found) unless reason
         reason
       end

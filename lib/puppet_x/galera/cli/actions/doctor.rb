@@ -9,7 +9,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     description <<-TEXT
       Reports the problems and notices of `status`, untested backups and a missing standby. Each healthy member checks
       its ports, weight, tables, room and settings; an agent run starts that. The checks change nothing and read no
-      rows. A member that cannot be asked is listed as not checked. docs/production.md explains each check.
+      rows. A member that cannot be asked is listed as not checked. docs/checks.md explains each check.
 
       Exit codes: 0 if nothing was found, 2 if there is a problem, and otherwise 1 if something was not checked.
     TEXT
@@ -20,14 +20,14 @@ Puppet::Face.define(:galera, '0.1.0') do
 
       $ puppet galera doctor --bundle report.json
     TEXT
-    returns "A hash: 'cluster', 'health' ('healthy', 'at_risk' or 'unknown'), 'ignored', 'bundle', and 'findings' " \
-            "and 'unchecked', each with 'check', 'members', 'text', 'next'."
+    returns "A hash: 'cluster', 'health' ('healthy', 'at_risk' or 'unknown'), 'ignored', 'accepted', 'bundle', " \
+            "and 'findings' and 'unchecked', each with 'check', 'code', 'severity', 'members', 'text', 'next'."
 
     option '--bundle FILE' do
       summary 'Also write a new file for a bug report, without secrets, rows or logs.'
     end
     option '--ignore CHECKS' do
-      summary 'Checks whose results you accept, separated by commas.'
+      summary 'Codes or groups of checks to leave out this time, separated by commas.'
     end
     option '--timeout TIME' do
       summary 'How long to wait for the members, such as 90s; 0 not to ask them. Default: 2m.'

@@ -8,9 +8,11 @@ Puppet::Face.define(:galera, '0.1.0') do
     arguments '<cluster>'
     description <<-TEXT
       Lists the commands that the cluster has accepted, and the changes of its health and of its members, oldest first.
-      BY is the certname that sent a command. Its entry says what was ordered; later ones show how a job has ended.
+      BY is the certname that sent a command. If somebody ran it by sudo or su, their login name stands in front, as
+      that host states it. The entry says what was ordered, and its --reason; later ones show how a job has ended.
       Commands that run on a member without the orchestrator, such as `restore_table`, are not listed. The orchestrator
-      keeps the last 1,000 entries. A member that keeps changing gets 150 of them, and then one every five minutes.
+      keeps the last 1,000 commands and 1,000 other entries. A member that keeps changing gets 150 entries, and then one
+      every five minutes.
 
       Exit codes: 0 on success, 1 otherwise.
     TEXT
@@ -19,7 +21,7 @@ Puppet::Face.define(:galera, '0.1.0') do
 
       $ puppet galera history cluster_1 --commands
     TEXT
-    returns "A hash: 'cluster', 'notes', and 'events', each with 'time', 'by', 'member', 'text'."
+    returns "A hash: 'cluster', 'notes', and 'events' with 'time', 'by', 'person', 'reason', 'member', 'text'."
 
     option '--since TIME' do
       summary 'Only entries since this time, such as 9:05, or within this duration, such as 2h.'

@@ -34,7 +34,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     option '--timeout TIME' do
       summary 'How long to wait, such as 2h; 0 not to wait. Default: 30m.'
     end
-    shared_options :orchestrator
+    shared_options :reason, :orchestrator
 
     when_invoked { |cluster, member, options| PuppetX::Galera::PlannedOptions.new(cluster, options).rebuild(member) }
 

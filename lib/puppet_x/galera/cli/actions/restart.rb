@@ -31,7 +31,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     option '--timeout TIME' do
       summary 'How long to wait for each member, such as 90s; 0 not to wait. Default: 30m.'
     end
-    shared_options :orchestrator
+    shared_options :reason, :orchestrator
 
     # With named parameters around a splat, Puppet would pass the options as a member.
     when_invoked do |*arguments|

@@ -32,7 +32,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     option '--timeout TIME' do
       summary 'How long to wait, such as 90s; 0 not to wait. Default: 1d.'
     end
-    shared_options :orchestrator
+    shared_options :reason, :orchestrator
 
     when_invoked { |cluster, options| PuppetX::Galera::JobCommands.new(cluster, options).restore }
 

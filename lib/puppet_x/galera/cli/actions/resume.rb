@@ -21,7 +21,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     option '--timeout TIME' do
       summary 'How long to wait for the members, such as 90s; 0 not to wait. Default: 5m.'
     end
-    shared_options :orchestrator
+    shared_options :reason, :orchestrator
 
     when_invoked { |cluster, options| PuppetX::Galera::PlannedOptions.new(cluster, options).resume }
 

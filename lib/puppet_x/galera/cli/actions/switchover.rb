@@ -33,7 +33,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     option '--timeout TIME' do
       summary 'How long this command waits, such as 90s; 0 not to wait. Default: 5m more than --max-wait.'
     end
-    shared_options :orchestrator
+    shared_options :reason, :orchestrator
 
     when_invoked do |*arguments|
       cluster, *members, options = arguments

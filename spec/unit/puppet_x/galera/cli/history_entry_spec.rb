@@ -7,7 +7,7 @@ RSpec.describe PuppetX::Galera::Cli::HistoryEntry do
   YAML.safe_load(File.read("#{MODULE_ROOT}/spec/fixtures/timeline.yaml")).each do |stored, by, text|
     it "shows #{stored.inspect}" do
       expect(described_class.of('at_ms' => 1999, 'text' => stored))
-        .to eq('time' => '1970-01-01T00:00:01Z', 'by' => by, 'member' => nil, 'text' => text)
+        .to include('time' => '1970-01-01T00:00:01Z', 'by' => by, 'member' => nil, 'text' => text)
     end
   end
 

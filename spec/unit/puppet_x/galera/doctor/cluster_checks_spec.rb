@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'spec_helper'
+require 'puppet_x/galera/cli/earlier_releases'
 require 'puppet_x/galera/doctor/cluster_checks'
 
 RSpec.describe PuppetX::Galera::Doctor::ClusterChecks do
@@ -17,12 +18,13 @@ RSpec.describe PuppetX::Galera::Doctor::ClusterChecks do
     'no rehearsal' => [with.call('rehearsal' => { 'passed' => nil }), [/no rehearsed restore/]],
     'no verification' => [with.call('rehearsal' => nil, 'verified' => nil), [/is verified/]],
     'a wait' => [{ 'waits' => [{ 'for' => 'db3' }] }, ['the cluster waits for db3']],
-    'noop' => [{ 'members' => [{ 'watched' => true, 'run_obstacle' => 'runs are noop, run it' }] }, [/are noop\z/]],
+    'noop' => [{ 'members' => [{ 'watched' => true, 'run_obstacle' => 'its agent runs are noop, run' }] }, [/noop\z/]],
     'silence' => [{ 'members' => silent, 'backups' => [], 'problems' => [{ 'health' => 'unknown', 'text' => 'x' }] },
                   [], ['x', /no watcher reports the backups/]]
   }.each do |name, (overview, findings, unchecked)|
     it "judges #{name}" do
-      texts = described_class.new(good.merge(overview), standby).call.values.map { |all| all.map { |one| one['text'] } }
+      given = PuppetX::Galera::Cli::EarlierReleases.overview(good.merge(overview))
+      texts = described_class.new(given, standby).call.values.map { |all| all.map { |one| one['text'] } }
       expect(texts).to match([findings, unchecked.to_a])
     end
   end

@@ -1,0 +1,212 @@
+# frozen_string_literal: true
+
+require 'pty'
+require 'spec_helper'
+require 'puppet/face/galera'
+require_relative '../support/check_cases'
+require_relative '../support/operator_host'
+
+# With a real orchestrator and fake members.
+RSpec.describe 'what an operator reads' do
+  db1, db2, db3 = FakeMembers::NAMES
+
+  before(:all) do
+    @daemon = ReusableDaemon.new
+    @host = OperatorHost.new(@daemon)
+  end
+
+  after(:all) do
+    @daemon.stop
+    @host.remove
+  end
+
+  let(:declaration) { {} }
+  let!(:cluster) { StagedCluster.new(@daemon, **declaration) }
+
+  before do
+    { hostcert: @host.path('host.pem'), hostprivkey: @host.path('host.key'), localcacert: @daemon.ca,
+      certificate_revocation: false, ssldir: @host.path('ssl') }.each { |name, value| Puppet[name] = value }
+    allow($stderr).to receive(:write)
+  end
+
+  def url
+    "https://localhost:#{@daemon.port}"
+  end
+
+  def galera(action, *arguments, **options)
+    Puppet::Face[:galera, :current].public_send(action, 'cluster_1', *arguments, { orchestrator: url, **options })
+  end
+
+  def status
+    PuppetX::Galera::ClusterStatus.table(galera(:status))
+  end
+
+  # Commands get each overview as the block returns it.
+  def change_overviews(&change)
+    allow_any_instance_of(PuppetX::Plan::Operator).to receive(:parse).and_wrap_original do |parse, response|
+      answer = parse.call(response)
+      next change.call(answer) if answer.key?('problems')
+
+      answer.key?('now_ms') ? answer.merge('clusters' => answer['clusters'].map(&change)) : answer
+    end
+  end
+
+  # A report counts for eleven seconds, and Puppet may need longer to start on a busy machine.
+  def while_reporting(*numbers, &block)
+    work = Thread.new(&block)
+    numbers.each { |number| cluster.member(number).step } until work.join(1)
+    work.value
+  end
+
+  it 'shows one cause and one command for a missing member on a terminal, again and again with --watch' do
+    cluster.lose_third_member
+    screen, keys, pid = PTY.spawn(*@host.command('puppet', 'galera', 'status', '--watch', '--orchestrator', url))
+    text = while_reporting(1, 2) { Array.new(3) { screen.gets("\e[H\e[2J") }.last.delete("\r") }
+    keys.write("\x03")
+    expect(Process.wait2(pid).last.exitstatus).to eq(130)
+    expect(text.scan(/^  \[(.*?)\]/)).to eq([['critical: member_awaited']])
+    expect(text.scan(/'puppet [^']*'/)).to eq(["'puppet galera exclude cluster_1 #{db3}'"])
+    expect(text).to match(/as a result:.*cluster_down.*member_silent.*blocked/m)
+    expect(text).to match(/MEMBER +ADDRESS +STATE +POSITION +SEEN\n  #{db1} +192\.0\.2\.1 +stopped .* \d+ s ago$/)
+  end
+
+  it "has the writer, MariaDB's release and the position in that table" do
+    cluster.member(1).synced(seqno: 42, release: '10.11.9')
+    cluster.see(1, writer: 'writer')
+    expect(PuppetX::Galera::ClusterStatus.table(galera(:status), terminal: true))
+      .to match(%r{#{db1} +192\.0\.2\.1 +Primary/Synced +yes +10\.11\.9 +6b5ee0d5:42 })
+  end
+
+  it 'has a first line that does not claim what is unknown' do
+    cluster.see(StagedCluster::ALL, client: nil)
+    expect(status).to start_with("cluster_1: unknown, 0 of 3 members known to be healthy\n")
+    report = galera(:doctor, timeout: '0', ignore: 'backup,standby')
+    expect(PuppetX::Galera::Doctor::Report.text(report)).to start_with('cluster_1: not everything could be checked')
+  end
+
+  it 'keeps the end of a pause or maintenance when the reason changes' do
+    [[:maintenance, db3, 'on'], [:pause]].each do |command|
+      galera(*command, for: '2h', reason: 'old', yes: true, timeout: '0')
+      galera(*command, reason: 'new', yes: true, timeout: '0')
+    end
+    expect(status).to match(/maintenance until .* UTC, by localhost: new.*paused by localhost until .* UTC: new/m)
+    expect(status.lines.first).to end_with(", paused\n")
+  end
+
+  it 'shows a notice, and no outage, while members report after a pause' do
+    %i[pause resume].each { |action| galera(action, yes: true, timeout: '0') }
+    expect(status).to match(/\Acluster_1: healthy(?!.*exclude).*notice: #{db1} has not run its agent since/m)
+  end
+
+  it 'ends a start with 0 although old watchers prove nothing' do
+    cluster.see(StagedCluster::ALL, client: nil)
+    expect(while_reporting(1, 2, 3) { @host.run('puppet', 'galera', 'start', '--orchestrator', url).first }).to eq(0)
+  end
+
+  it 'names the emergency start if there is no orchestrator' do
+    @daemon.halt
+    expect(@host.run('puppet', 'galera', 'start', '--orchestrator', url)).to match([1, '', /emergency_start/])
+  ensure
+    @daemon.start
+  end
+
+  it 'names the missing watchers when it refuses a backup, and no action of the plan' do
+    cluster.restart_orchestrator
+    expect { galera(:backup) }.to raise_error(/has a watcher that reports.*ensure'; nothing was changed\z/)
+  end
+
+  it 'does not send a bootstrap to an orchestrator of 0.3.0 while members serve' do
+    change_overviews { |one| one.merge('members' => one['members'].map { |row| row.except('run_obstacle') }) }
+    expect_any_instance_of(PuppetX::Plan::Operator).not_to receive(:order)
+    expect { galera(:bootstrap, db1, yes: true) }.to raise_error(/the cluster is running on #{db1}/)
+  end
+
+  it 'has the person and the reason in the history, also after a restart' do
+    stub_const('ENV', ENV.to_h.merge('SUDO_USER' => 'ann'))
+    galera(:stop, reason: "50% & mehr: Lüfter\n\xFF#{'ü' * 900}", yes: true, timeout: '0')
+    cluster.restart_orchestrator
+    expect(PuppetX::Galera::Cli::History.text(galera(:history, commands: true)))
+      .to match(/ann@localhost +stop: .*; reason: 50% & mehr: Lüfter\?\?ü+\z/)
+  end
+
+  context 'with an heir that has a veto of its own' do
+    let(:declaration) { { heir: <<~PLAN } }
+      function veto_operator_input(String $input, Any $_value, Hash $_heard) {
+        if $input == 'stop_requests' { 'ask the team first' }
+      }
+    PLAN
+
+    it "gets the heir's refusals and the module's" do
+      expect { galera(:stop) }.to raise_error(/ask the team first/)
+      expect { galera(:bootstrap, db1) }.to raise_error(/the cluster is running/)
+    end
+  end
+
+  context 'with accepted checks' do
+    let(:declaration) { { accepted_checks: [{ code: 'standby' }, { code: 'agent_disabled', member: db3 }] } }
+
+    it 'counts them in the status, and leaves them out of the doctor, which also ignores one code' do
+      cluster.see([2, 3], agent: 'disabled', details: { settings: { sync_frm: 'OFF' } })
+      expect(status).to start_with("cluster_1: healthy, 3 of 3 members, 1 accepted\n")
+      report = galera(:doctor, timeout: '0', ignore: 'weak_durability')
+      expect(report['findings'].map { |one| one.values_at('code', 'severity', 'members') })
+        .to eq([['agent_disabled', 'warning', [db2]], ['no_backup', 'advice', []]])
+      expect(report['accepted']).to eq(%w[agent_disabled standby])
+    end
+  end
+
+  describe 'with nonsense in place of every sentence of the overview' do
+    def nonsense(value)
+      case value
+      when Hash then value.transform_values { |one| nonsense(one) }
+      when Array then value.map { |one| nonsense(one) }
+      else value.is_a?(String) && value.include?(' ') ? 'lorem ipsum' : value
+      end
+    end
+
+    def outcome
+      nonsense(yield)
+    rescue Puppet::Error => e
+      e.message
+    end
+
+    # What the commands return, and how often they wait
+    def decisions(member)
+      waits = 0
+      allow(PuppetX::Galera::Progress).to receive(:new).and_wrap_original do |new, *arguments, **options|
+        new.call(*arguments, **options).tap do |progress|
+          allow(progress).to receive(:follow).and_wrap_original do |follow, _seconds, &condition|
+            waits += 1
+            follow.call(0, &condition)
+          end
+        end
+      end
+      [*results(member), waits]
+    end
+
+    def results(member)
+      api = PuppetX::Plan::Operator.at(url)
+      previews = [[:restart], [:stop], [:backup], [:compare], [:switchover], [:rebuild, member], [:bootstrap, member]]
+      [*previews.map { |command| outcome { galera(*command, noop: true) } },
+       outcome { PuppetX::Galera::ClusterJob.new(api, 'cluster_1', 'restore', {}).submit(apply: false) },
+       outcome { galera(:doctor, timeout: '0')['findings'].map { |one| one.values_at('check', 'code') }.uniq },
+       outcome { galera(:start).then { |result| [result['finished'], result.respond_to?(:health) && result.health] } }]
+    end
+
+    CheckCases::CASES.slice('member_awaited', 'all_read_only', 'agent_noop', 'no_watcher').merge(
+      'a watcher that has fallen silent' => lambda {
+        members.await { |now| see([1, 2]).then { now['members'].last['health'] == 'unknown' } }
+      }
+    ).each do |name, reports|
+      it "decides the same for #{name}" do
+        cluster.instance_exec(&reports)
+        frozen = cluster.members.overview
+        change_overviews { frozen }
+        plain = decisions(db2)
+        cluster.instance_exec(&reports)
+        frozen = nonsense(frozen)
+        expect(decisions(db2)).to eq(plain)
+      end
+    end
+  end
+end

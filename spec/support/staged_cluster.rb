@@ -1,0 +1,93 @@
+# frozen_string_literal: true
+
+require 'open3'
+require_relative 'backup_files'
+require_relative 'fake_members'
+
+# FakeMembers whose watchers report only what a spec dictates, and whose agents do not run.
+class StagedCluster
+  ROOT = File.expand_path('../..', __dir__)
+  ALL = [1, 2, 3].freeze
+  MINUTES = 70
+
+  attr_reader :members
+
+  # +heir+: the body of a plan that inherits from galera::cluster.
+  def initialize(daemon, heir: nil, **parameters)
+    @daemon = daemon
+    @members = FakeMembers.new(daemon, {}, [heir ? bundle_with(heir) : FakeMembers.bundle, parameters]).tap(&:stop)
+  end
+
+  def name(number)
+    FakeMembers::NAMES.fetch(number - 1)
+  end
+
+  def member(number)
+    members[name(number)]
+  end
+
+  def see(numbers, details: nil, gauges: nil, work: nil, **fields)
+    Array(numbers).map { |number| member(number) }.each do |one|
+      one.sighting = fields
+      one.details = details
+      one.gauges = gauges
+      one.status_files = work
+      one.step
+    end
+  end
+
+  def see_backup(**changes)
+    see(1, work: BackupFiles.at(Time.now.to_i, **changes))
+  end
+
+  def see_proxies(states, reaches: true)
+    see(ALL, details: { proxies: states.transform_values { |state| { state: state, reaches: reaches } } })
+  end
+
+  # Afterwards every member is silent until it reports again.
+  def restart_orchestrator
+    @daemon.halt
+    @daemon.start
+  end
+
+  # All have lost power, and db3 has not come back.
+  def lose_third_member
+    restart_orchestrator
+    [1, 2].each { |number| member(number).synced(cluster_status: 'non-Primary', local_state: nil, gave_up: true) }
+    see([1, 2], server: 'held', sql: 'none')
+  end
+
+  def entries
+    members.overview.values_at('problems', 'waits', 'notices').flatten
+  end
+
+  # The labels of each alert that fires if the present metrics last. promtool prints them when it expects none.
+  def alerts
+    query = { 'expr' => 'ALERTS{alertstate="firing"}', 'eval_time' => "#{MINUTES}m", 'exp_samples' => [] }
+    tests = [{ 'interval' => '1m', 'input_series' => series, 'promql_expr_test' => [query] }]
+    file = @daemon.file('test.yaml', { 'rule_files' => ["#{ROOT}/docs/monitoring/alerts.yaml"], 'tests' => tests }.to_yaml)
+    output, status = Open3.capture2e('promtool', 'test', 'rules', file)
+    raise output unless status.success? || output.include?('alertname=')
+
+    output.scan(/\{[^{}]*alertname=[^{}]*\}/).map { |labels| labels.scan(/(\w+)="([^"]*)"/).to_h }
+  end
+
+  private
+
+  # promtool's clock starts at zero, and each timestamp keeps its age.
+  def series
+    @daemon.call('GET', '/metrics', @daemon.own).body.lines.grep_v(/\A#/).map do |line|
+      name, _, value = line.strip.rpartition(' ')
+      values = name.include?('_timestamp_') ? "#{value.to_i - Time.now.to_i}+60" : "#{value}+0"
+      { 'series' => name, 'values' => "#{values}x#{MINUTES}" }
+    end
+  end
+
+  def bundle_with(body)
+    Dir.mktmpdir do |site|
+      Dir.mkdir("#{site}/plans")
+      File.write("#{site}/plans/cluster.plan", "plan site::cluster inherits galera::cluster {\n#{body}\n}\n")
+      PuppetX::Plan::Bundler.bundle('site::cluster', 'galera' => ROOT, 'site' => site)
+    end
+  end
+end

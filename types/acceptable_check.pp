@@ -1,0 +1,15 @@
+# @summary The code of a check that a site can accept (docs/checks.md)
+type Galera::Acceptable_check = Enum[
+  'agent_disabled', 'agent_noop', 'agent_runs_off', 'all_proxies_silent', 'all_read_only', 'arbitrator_detached',
+  'archive_behind', 'archive_files_lost', 'archive_gap', 'archiver_failed', 'backup_failed', 'backup_not_verified',
+  'backup_overdue', 'backup_untested', 'change_pending', 'client_port_unreachable', 'clients_refused',
+  'clients_unproven', 'cluster_too_small', 'cluster_went_back', 'comparison_failed', 'connections_full', 'disk_full',
+  'event_on_none', 'event_on_several', 'expiry_failed', 'gcache_small', 'handover_waits', 'health_port_failing',
+  'hosts_can_be_blocked', 'kept_copy', 'member_behind', 'member_desynced', 'member_disabled', 'member_not_balanced',
+  'member_withdrawn', 'mixed_releases', 'no_backup', 'no_health_port_available', 'no_member_proven', 'no_watcher',
+  'no_writer', 'ports', 'primary_keys', 'proxy_fallback', 'proxy_silent', 'proxy_without_writer', 'queries_rejected',
+  'rehearsal_error', 'rehearsal_failed', 'rehearsal_overdue', 'replication_off', 'repository_beside_data',
+  'restore_running', 'rolling_restart', 'room', 'settings_reverted', 'several_writers', 'standby', 'stop_delayed',
+  'unreplicated_tables', 'upgrade', 'upgrade_unfinished', 'weak_durability', 'weight', 'writer_unreachable',
+  'writes_stalled', 'zero_state_uuid',
+]

@@ -1,0 +1,2 @@
+# @summary The code of any problem or notice (docs/checks.md)
+type Galera::Check = Variant[Galera::Acceptable_check, Galera::Required_check]
