@@ -18,7 +18,18 @@ class Puppet::Application::Galera < Puppet::Application::FaceBase # rubocop:disa
   WITHOUT_ORCHESTRATOR = "If the orchestrator stays away, 'puppet galera emergency_start' on a member shows how to " \
                          "start the cluster without it.\n"
   NO_SUCH_OPTION = [OptionParser::InvalidOption, OptionParser::AmbiguousOption].freeze
+  # Not --orchestrator: a second URL may be meant to replace the first, and the command would go to the wrong site.
+  LISTS = %i[accept ignore skip].freeze
 
+  # Puppet declares the action's options through this method. Its own handler keeps only the last value.
+  def self.option(*declaration, &handler)
+    flag = declaration.grep(/\A--/).first.sub('[no-]', '')[/\A[^ =]+/]
+    name = flag.delete_prefix('--').tr('-', '_').to_sym
+    handler ||= proc { |value| options[name] = combined(flag, value, list: LISTS.include?(name)) }
+    super(*declaration, &handler)
+  end
+
+  option('--render-as FORMAT') { |format| self.render_as = combined('--render-as', format).to_sym }
   option('--json') { |_| self.render_as = :json }
   option('--dry-run')
   option('--yes')
@@ -35,10 +46,10 @@ class Puppet::Application::Galera < Puppet::Application::FaceBase # rubocop:disa
   def parse_options
     @typed = command_line.args.map(&:scrub)
     super
-  rescue OptionParser::ParseError => e
+  rescue OptionParser::ParseError, ArgumentError => e
     Puppet::Util::Log.newdestination(:console)
     self.render_as = :json if @typed.join(' ').match?(/(\A| )--(json|render-as[ =]json)( |\z)/)
-    fail_with(ArgumentError.new(option_error(e)))
+    fail_with(e.is_a?(ArgumentError) ? e : ArgumentError.new(option_error(e)))
   end
 
   # OptionParser expands an unknown flag to the Puppet setting that it abbreviates, and Puppet then ignores it. So
@@ -104,6 +115,16 @@ class Puppet::Application::Galera < Puppet::Application::FaceBase # rubocop:disa
     command = intended(words)
     fault = face.action?(words.first) ? 'options come after the action' : "'#{words.first}' is not an action"
     command ? "#{fault}; did you mean '#{command}'?" : fault
+  end
+
+  # The value of an option, given its earlier ones. An empty item of a list is probably an unset shell variable.
+  def combined(flag, value, list: false)
+    @values ||= Hash.new([].freeze)
+    values = @values[flag] |= [value]
+    return value if values.size == 1
+    return values.join(',') if list && values.none?(&:empty?)
+
+    raise ArgumentError, "#{flag} was given more than once, as #{values.map(&:inspect).join(' and ')}; give it once"
   end
 
   def option_error(error)
