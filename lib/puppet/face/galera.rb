@@ -31,7 +31,9 @@ Puppet::Face.define(:galera, '0.1.0') do
     With --noop or --dry-run, every action only shows what it would do, even with --yes.
 
     Times: `2027-01-31 18:00`, `2027-01-31T18:00:05.25+02`, `270131 9:05:03` as mariadb-binlog prints it, or `9:05` for
-    today. Without `Z`, `UTC` or an offset, it is this host's local time.
+    today. Without `Z`, `UTC` or an offset, it is this host's local time. A name such as `CEST` must be this host's zone
+    at that time. --since and --around also take `yesterday 23:00`, which is what `23:00` means to them in the morning.
+    --since also takes `yesterday`, `today` or a date for the start of that day, and `2 hours ago`.
 
     Durations: `90s`, `30m`, `1h30m`, `1.5h`, `2 days`, `4w`, `1y`. A number alone means seconds.
 

@@ -52,8 +52,12 @@ module PuppetX
         end
 
         def milliseconds(text)
-          is_time = text.match?(/[:-]|\dT\d/)
-          time = is_time ? OptionValues.time(text, '--since') : Time.now - Duration.seconds('--since', text)
+          plain = OptionValues.plain(text)
+          time = if plain.match?(%r{[:/-]|\dT\d}) || plain.match?(OptionValues::DAY_NAME)
+                   OptionValues.recent_time(text, '--since', whole_days: true)
+                 else
+                   Time.now - Duration.seconds('--since', plain.delete_suffix(' ago'))
+                 end
           (time.to_r * 1000).floor
         end
       end

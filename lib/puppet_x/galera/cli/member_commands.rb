@@ -26,8 +26,8 @@ module PuppetX
         def statements
           raise ArgumentError, '--within needs --around' if @options[:within] && !@options[:around]
 
-          filters = { around: @options[:around] && OptionValues.time(@options[:around], '--around'),
-                      window: @options[:within] && Duration.seconds('--within', @options[:within]), match: match,
+          window = @options[:within] && Duration.seconds('--within', @options[:within])
+          filters = { around: around(window || Logs::Statements::DEFAULT_WINDOW), window: window, match: match,
                       transactions: @options[:transactions], limit: limit }
           Logs::Statements.new(repository, **filters).call
         end
@@ -53,6 +53,10 @@ module PuppetX
 
           config = Config.only(@name)
           Repository.new(config, cluster: from || config.cluster)
+        end
+
+        def around(window)
+          @options[:around] && OptionValues.recent_time(@options[:around], '--around', latest: Time.now + window)
         end
 
         def match

@@ -22,7 +22,7 @@ module PuppetX
 
             @backup = options['backup']
             @latest = options['latest']
-            @time = OptionValues.time(options['until'], '--until') if options['until']
+            @time = OptionValues.past_time(options['until'], '--until') if options['until']
             @seqno, @statements = position(options['until_seqno']) if options['until_seqno']
             @skips = Skips.new(options['skip'])
             raise Error.new('--skip needs an end', 'add --latest, --until or --until-seqno') if skips.any? && !replay?

@@ -33,6 +33,15 @@ RSpec.describe PuppetX::Galera::OptionValues do
     it("reads #{text.inspect}") { expect(time(text)).to eq('2027-01-31T08:05:00Z') }
   end
 
+  { '2027-07-01 18:00 CEST' => '2027-07-01T16:00:00Z', '2027-10-31 02:30 cest' => '2027-10-31T00:30:00Z',
+    '2027-10-31 02:30 CET' => '2027-10-31T01:30:00Z' }.each do |text, utc|
+    it("reads the host's zone in #{text}") { expect(time(text)).to eq(utc) }
+  end
+
+  ['9:05 CST', '2027-07-01 18:00 CET', '2027-03-28 02:30 CEST', '2027-10-31 03:30 CEST'].each do |text|
+    it("asks for the offset of #{text}") { expect { time(text) }.to raise_error(ArgumentError, /zone's offset, as in/) }
+  end
+
   it 'keeps a fraction exactly' do
     expect(['9:05:03.007', '9:05:03,007Z'].map { |text| described_class.time(text, '').subsec }).to all(eq(0.007r))
   end
@@ -42,7 +51,7 @@ RSpec.describe PuppetX::Galera::OptionValues do
     expect([time('9:05'), time('9:05Z')]).to eq(%w[2027-02-01T08:05:00Z 2027-01-31T09:05:00Z])
   end
 
-  ['2027-01-31', '01/02/2027 9:05', '9:05 PM', '9:05 CST', '9:05.5', '9:00-10:00', '2027-01-311:05',
+  ['2027-01-31', '01/02/2027 9:05', '9:05 PM', '9:05.5', '9:00-10:00', '2027-01-311:05',
    '2027-02-30 10:00', 'noon', '2027-01-31 18:00+99:99', "\xFF", nil].each do |text|
     it("refuses #{text.inspect}") { expect { time(text) }.to raise_error(ArgumentError, /\A--around must be a time/) }
   end
