@@ -50,7 +50,8 @@ module PuppetX
           missing = (mount_points('--fstab') - mount_points) & enclosing(resolved(location.path))
           return if missing.empty?
 
-          raise Missing.new("#{missing.first} is in /etc/fstab, but is not mounted", "run 'mount #{missing.first}'")
+          raise Missing.new("#{missing.first} is in /etc/fstab, but is not mounted",
+                            "run 'mount #{missing.first.gsub(' ') { '\ ' }}'")
         end
 
         def check_room(datadir)
@@ -124,9 +125,10 @@ module PuppetX
           run('read', 'realpath', '--canonicalize-missing', '--', path)
         end
 
-        # findmnt fails if there are none.
+        # findmnt fails if there are none. It prints spaces and bytes outside ASCII as \xNN.
         def mount_points(*source)
           Command.run('findmnt', *source, '--raw', '--noheadings', '--output=TARGET').out.lines(chomp: true)
+                 .map { |point| point.gsub(/(?:\\x\h\h)+/) { |codes| %("#{codes}").undump }.scrub('?') }
                  .map { |point| point.sub(%r{(?<=.)/+\z}, '') }
         end
       end

@@ -28,4 +28,13 @@ RSpec.describe PuppetX::Galera::Backup::Folder do
     stub_const("#{described_class}::DATED", [])
     expect(version(60)).to be_nil
   end
+
+  ['données', 'my backups'].each do |name|
+    it "notices that '#{name}' is not mounted" do
+      File.write("#{directory}/fstab", "nas:/backup #{directory}/#{name.sub(' ') { '\040' }} nfs noauto 0 0\n")
+      stub_const('PuppetX::Galera::Command::ENVIRONMENT', { 'LC_ALL' => 'C', 'LIBMOUNT_FSTAB' => "#{directory}/fstab" })
+      folder = described_class.new(backup::Config.new({}), backup::Location.new("#{directory}/#{name}", 'c1'))
+      expect { folder.check_place(day) }.to raise_error(backup::Missing, /#{name} is in .* not mounted/)
+    end
+  end
 end
