@@ -35,15 +35,17 @@
 #   The file from which the service reads its settings. The default means `/etc/sysconfig/garb` if the package uses
 #   that file.
 define galera::arbitrator (
-  Galera::Cluster_title              $cluster,
-  Enum['present', 'absent']          $ensure           = 'present',
-  String[1]                          $host             = $trusted['certname'],
-  Optional[Galera::Address]          $address          = galera::default_address(),
-  Optional[Galera::Orchestrator_url] $orchestrator_url = undef,
-  Integer[0, 3600]                   $wait             = 120,
-  Galera::Service_name               $service_name     = 'garb',
-  Galera::Absolute_path              $config_file      = '/etc/default/garb',
+  Galera::Cluster_title            $cluster,
+  Enum['present', 'absent']        $ensure           = 'present',
+  String[1]                        $host             = $trusted['certname'],
+  Optional[Galera::Address]        $address          = galera::default_address(),
+  Optional[Variant[String, Array]] $orchestrator_url = undef,
+  Integer[0, 3600]                 $wait             = 120,
+  Galera::Service_name             $service_name     = 'garb',
+  String                           $config_file      = '/etc/default/garb',
 ) {
+  galera::checked('path', 'config_file')
+
   include galera::watcher
 
   $process = "Galera::Arbitrator[${title}]"
@@ -66,7 +68,7 @@ define galera::arbitrator (
     },
     cluster      => $cluster,
     admission    => galera::admission($cluster, $process),
-    orchestrator => $orchestrator_url,
+    orchestrator => galera::checked('orchestrator', 'orchestrator_url'),
     wait         => $wait,
     takes_over   => [['Service', $service_name]],
     acts_by      => [],

@@ -41,7 +41,7 @@
 # @param keep
 #   The number of newest backups that are always kept. The newest verified backup is kept, too.
 # @param keep_for
-#   Backups that are younger than this are kept as well, such as `30d`, `4w` or `1y`. `m` means minutes.
+#   Backups that are younger than this are kept as well, such as `30d`, `30 days`, `4w` or `1y`. `m` means minutes.
 # @param keep_daily
 #   Also keeps the last backup of each of so many days that have one, in UTC. A backup that only this, `keep_weekly` or
 #   `keep_monthly` keeps loses its binary logs.
@@ -56,7 +56,7 @@
 #   The age of the newest backup, and of the newest verified one, at which an alert fires. Default: one and a half times
 #   the schedule's longest gap, and at least an hour more than that gap.
 # @param upload_rate
-#   The most bytes a second with which a backup is written to the repository, after compression, such as `20M` for
+#   The most bytes a second with which a backup is written to the repository, after compression, such as `20M` or `20MB` for
 #   20 MiB/s. It does not slow the archive of binary logs, verification or restores.
 # @param verify
 #   Whether each backup is read back, restored into a private server and checked.
@@ -104,25 +104,25 @@ define galera::backup (
   Galera::Cluster_title                                                          $cluster,
   Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $key                  = undef,
   Enum['present', 'absent']                                                      $ensure               = 'present',
-  Pattern[/\A[\w*][\w ,.:*\/~+-]*\z/]                                            $on_calendar          = '02:00',
-  Galera::Repository                                                             $repository           = '/var/backups/galera',
+  String                                                                         $on_calendar          = '02:00',
+  String                                                                         $repository           = '/var/backups/galera',
   Integer[1]                                                                     $keep                 = 7,
-  Optional[Galera::Duration]                                                     $keep_for             = undef,
+  Optional[Variant[String, Integer]]                                             $keep_for             = undef,
   Optional[Integer[0]]                                                           $keep_daily           = undef,
   Optional[Integer[0]]                                                           $keep_weekly          = undef,
   Optional[Integer[0]]                                                           $keep_monthly         = undef,
   Boolean                                                                        $delete               = true,
-  Optional[Galera::Duration]                                                     $max_age              = undef,
-  Optional[Pattern[/\A[1-9]\d*[KMG]\z/]]                                         $upload_rate          = undef,
+  Optional[Variant[String, Integer]]                                             $max_age              = undef,
+  Optional[Variant[String, Integer]]                                             $upload_rate          = undef,
   Boolean                                                                        $verify               = true,
-  Galera::Absolute_path                                                          $work_directory       = '/var/lib/galera-backup',
-  Optional[Pattern[/\A[1-9](\d{2,}M|\d*G)\z/]]                                   $restore_memory       = undef,
+  String                                                                         $work_directory       = '/var/lib/galera-backup',
+  Optional[Variant[String, Integer]]                                             $restore_memory       = undef,
   Boolean                                                                        $binlogs              = false,
   Boolean                                                                        $rehearse             = true,
-  Galera::Duration                                                               $rehearse_every       = '1d',
+  Variant[String, Integer]                                                       $rehearse_every       = '1d',
   Array[String[1]]                                                               $packages             = lookup('galera::backup::packages'),
   Optional[Galera::Service_name]                                                 $service_name         = undef,
-  Optional[Pattern[/\Ahttps?:\/\/[^\s@]+\z/]]                                    $s3_endpoint          = undef,
+  Optional[String]                                                               $s3_endpoint          = undef,
   Optional[Pattern[/\A[\w-]+\z/]]                                                $s3_region            = undef,
   Optional[Variant[String[1], Sensitive[String], Sensitive[Deferred], Deferred]] $s3_access_key_id     = undef,
   Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $s3_secret_access_key = undef,
@@ -141,6 +141,11 @@ define galera::backup (
   unless $title =~ /\A[A-Za-z0-9][\w-]{0,31}\z/ {
     fail("galera::backup: the title '${title}' must be at most 32 letters, digits, '_' and '-'")
   }
+
+  galera::checked('schedule', 'on_calendar')
+  galera::checked('repository', 'repository')
+  galera::checked('path', 'work_directory')
+  galera::checked('endpoint', 's3_endpoint')
 
   $unit     = "galera-backup-${title}"
   $launcher = "${galera::libexec_directory}/background"
@@ -197,12 +202,12 @@ define galera::backup (
       galera::shared_resource('package', $package, { 'ensure' => 'installed', 'require' => $server })
     }
 
-    if $keep_for =~ Pattern[/m\z/] {
+    if $keep_for =~ Pattern[/m[[:space:]]*\z/] {
       warning("galera::backup '${title}': keep_for => '${keep_for}' means minutes, not months; use d, w or y for longer times")
     }
     $units = { 'm' => 60, 'h' => 3600, 'd' => 86400, 'w' => 7 * 86400, 'y' => 366 * 86400 }
-    [$keep_seconds, $max_seconds, $rehearse_seconds] = [$keep_for, $max_age, $rehearse_every].map |$duration| {
-      $duration.then |$text| { Integer($text[0, -2], 10) * $units[$text[-1]] }
+    [$keep_seconds, $max_seconds, $rehearse_seconds] = ['keep_for', 'max_age', 'rehearse_every'].map |$duration| {
+      galera::checked('duration', $duration).then |$text| { Integer($text[0, -2], 10) * $units[$text[-1]] }
     }
 
     galera_backup { $title:
@@ -229,10 +234,10 @@ define galera::backup (
         'keep_monthly'   => $keep_monthly,
         'delete'         => $delete,
         'max_age'        => $max_seconds,
-        'upload_rate'    => $upload_rate,
+        'upload_rate'    => galera::checked('rate', 'upload_rate'),
         'verify'         => $verify,
         'work_directory' => $work_directory,
-        'restore_memory' => $restore_memory,
+        'restore_memory' => galera::checked('memory', 'restore_memory'),
         'binlogs'        => $binlogs,
         'rehearse_every' => if $binlogs and $rehearse { $rehearse_seconds },
         's3_endpoint'    => $s3_endpoint,

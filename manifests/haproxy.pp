@@ -34,14 +34,14 @@
 #     read_bind => '127.0.0.1:3307',
 #   }
 define galera::haproxy (
-  Enum['present', 'absent']          $ensure           = 'present',
-  Galera::Proxy_address              $bind             = '0.0.0.0:3306',
-  Optional[Galera::Proxy_address]    $read_bind        = undef,
-  Integer[1, 65535]                  $member_port      = 3306,
-  Integer[1, 65535]                  $health_port      = 9200,
-  Integer[1, 600]                    $connect_wait     = 45,
-  Integer[1]                         $max_connections  = 4096,
-  Optional[Galera::Orchestrator_url] $orchestrator_url = undef,
+  Enum['present', 'absent']        $ensure           = 'present',
+  Galera::Proxy_address            $bind             = '0.0.0.0:3306',
+  Optional[Galera::Proxy_address]  $read_bind        = undef,
+  Integer[1, 65535]                $member_port      = 3306,
+  Integer[1, 65535]                $health_port      = 9200,
+  Integer[1, 600]                  $connect_wait     = 45,
+  Integer[1]                       $max_connections  = 4096,
+  Optional[Variant[String, Array]] $orchestrator_url = undef,
 ) {
   $cluster = assert_type(Galera::Cluster_title, $title) |$_expected, $_actual| {
     fail("The title of galera::haproxy must be the name of a cluster, not '${title}'")
@@ -96,7 +96,7 @@ define galera::haproxy (
     })
     $source = {
       'cluster'      => $cluster,
-      'orchestrator' => $orchestrator_url.then |$urls| { [$urls].flatten.join(',') },
+      'orchestrator' => galera::checked('orchestrator', 'orchestrator_url').then |$urls| { [$urls].flatten.join(',') },
       'path'         => $config,
       'member_port'  => $member_port,
       'health_port'  => $health_port,

@@ -97,13 +97,13 @@ define galera::host (
   String[1]                          $host                   = $trusted['certname'],
   Optional[Galera::Address]          $address                = galera::default_address(),
   Galera::Desired_role               $desired_role           = 'any',
-  Optional[Galera::Orchestrator_url] $orchestrator_url       = undef,
+  Optional[Variant[String, Array]]   $orchestrator_url       = undef,
   Integer[0, 3600]                   $wait                   = 120,
   Optional[Galera::Service_name]     $service_name           = undef,
-  Optional[Galera::Absolute_path]    $datadir                = undef,
-  Optional[Galera::Absolute_path]    $config_file            = undef,
+  Optional[String]                   $datadir                = undef,
+  Optional[String]                   $config_file            = undef,
   Optional[Galera::Sst_method]       $wsrep_sst_method       = undef,
-  Optional[Galera::Absolute_path]    $wsrep_provider         = undef,
+  Optional[String]                   $wsrep_provider         = undef,
   Optional[String[1]]                $wsrep_provider_options = undef,
   Optional[Boolean]                  $sst_tls                = undef,
   Optional[String[1]]                $package_ensure         = undef,
@@ -112,10 +112,12 @@ define galera::host (
   Optional[String[1]]                $drain_command          = undef,
   Optional[String[1]]                $undrain_command        = undef,
   Optional[String[1]]                $reboot_command         = undef,
-  Optional[Galera::Absolute_path]    $kept_copies_directory  = undef,
+  Optional[String]                   $kept_copies_directory  = undef,
   Optional[Boolean]                  $replace_without_copy   = undef,
   Hash[String[1], Hash[String[1], Optional[Variant[Galera::Option_value, Deferred, Sensitive[Deferred], Array]]]] $override_options = {},
 ) {
+  ['datadir', 'config_file', 'wsrep_provider', 'kept_copies_directory'].each |$path| { galera::checked('path', $path) }
+
   contain galera
 
   $service = $service_name.lest || { $galera::service_name }
@@ -156,7 +158,7 @@ define galera::host (
     parameters   => $parameters,
     cluster      => $cluster,
     admission    => galera::admission($cluster, "Galera::Host[${title}]"),
-    orchestrator => $orchestrator_url,
+    orchestrator => galera::checked('orchestrator', 'orchestrator_url'),
     wait         => $wait,
     takes_over   => [['Service', $service]],
     acts_by      => ['Galera_bootstrap', 'Galera_member'],

@@ -24,12 +24,14 @@
 #     mariadbd     => '/opt/mariadb/bin/mariadbd',
 #   }
 class galera (
-  Galera::Service_name  $service_name      = 'mariadb',
-  Galera::Absolute_path $libexec_directory = '/usr/local/lib/galera',
-  Galera::Absolute_path $mariadbd          = '/usr/sbin/mariadbd',
-  Galera::Absolute_path $config_file       = '/etc/mysql/mariadb.conf.d/80-galera.cnf',
-  Galera::Absolute_path $wsrep_provider    = '/usr/lib/galera/libgalera_smm.so',
+  Galera::Service_name $service_name      = 'mariadb',
+  String               $libexec_directory = '/usr/local/lib/galera',
+  String               $mariadbd          = '/usr/sbin/mariadbd',
+  String               $config_file       = '/etc/mysql/mariadb.conf.d/80-galera.cnf',
+  String               $wsrep_provider    = '/usr/lib/galera/libgalera_smm.so',
 ) {
+  ['libexec_directory', 'mariadbd', 'config_file', 'wsrep_provider'].each |$path| { galera::checked('path', $path) }
+
   $state_directory  = '/var/lib/galera-member'
   $dropin_directory = "/etc/systemd/system/${service_name}.service.d"
 

@@ -118,13 +118,13 @@ class galera::member (
   Optional[String[1]]                                        $host                   = undef,
   Optional[Galera::Address]                                  $address                = undef,
   Optional[Galera::Desired_role]                             $desired_role           = undef,
-  Optional[Galera::Orchestrator_url]                         $orchestrator_url       = undef,
+  Optional[Variant[String, Array]]                           $orchestrator_url       = undef,
   Optional[Integer[0, 3600]]                                 $wait                   = undef,
   Optional[Galera::Service_name]                             $service_name           = undef,
-  Optional[Galera::Absolute_path]                            $datadir                = undef,
-  Optional[Galera::Absolute_path]                            $config_file            = undef,
+  Optional[String]                                           $datadir                = undef,
+  Optional[String]                                           $config_file            = undef,
   Optional[Galera::Sst_method]                               $wsrep_sst_method       = undef,
-  Optional[Galera::Absolute_path]                            $wsrep_provider         = undef,
+  Optional[String]                                           $wsrep_provider         = undef,
   Optional[String[1]]                                        $wsrep_provider_options = undef,
   Optional[Boolean]                                          $sst_tls                = undef,
   Optional[String[1]]                                        $package_ensure         = undef,
@@ -133,9 +133,9 @@ class galera::member (
   Optional[String[1]]                                        $drain_command          = undef,
   Optional[String[1]]                                        $undrain_command        = undef,
   Optional[String[1]]                                        $reboot_command         = undef,
-  Optional[Galera::Absolute_path]                            $kept_copies_directory  = undef,
+  Optional[String]                                           $kept_copies_directory  = undef,
   Optional[Boolean]                                          $replace_without_copy   = undef,
-  Optional[Variant[Pattern[/\A(\/|puppet:\/\/)/], Deferred]] $snapshot_source        = undef,
+  Optional[Variant[String, Deferred]]                        $snapshot_source        = undef,
   Optional[Variant[Pattern[/\A\h{64}\z/], Deferred]]         $snapshot_sha256        = undef,
   Optional[Variant[String[1, 64], Deferred]]                 $snapshot_schema        = undef,
   Optional[Enum['auto', 'sql', 'mariabackup']]               $snapshot_format        = undef,
@@ -145,6 +145,8 @@ class galera::member (
   Hash[String[1], Any]                                       $parameters             = {},
   Hash[String[1], Hash[String[1], Optional[Variant[Galera::Option_value, Deferred, Sensitive[Deferred], Array]]]] $override_options = {},
 ) {
+  galera::checked('source', 'snapshot_source')
+
   include galera
   # Not contained: another profile may contain them, too, and come before this class.
   include $prerequisites

@@ -42,6 +42,7 @@
 #   Limits for clients, such as `{ 'connections' => 20000 }`.
 # @param postgresql
 #   Keeps the store in this PostgreSQL database instead of a SQLite file, so that several orchestrators can share it.
+#   It is a hash of the type `Galera::Postgresql`, not a URL.
 #   An existing store must be moved with `plan-orchestrator move-store`; until then the daemon serves no member.
 #   A change restarts the daemon.
 # @param postgresql_password
@@ -75,15 +76,15 @@ class galera::orchestrator (
   Galera::Listen_address             $listen              = galera::default_listen_address(),
   Galera::Listen_address             $status_listen       = '127.0.0.1:8147',
   Pattern[/\A[a-z0-9._-]+\z/]        $certname            = $trusted['certname'],
-  Optional[Galera::Absolute_path]    $ssldir              = undef,
-  Optional[Galera::Absolute_path]    $certificate         = undef,
-  Optional[Galera::Absolute_path]    $private_key         = undef,
-  Optional[Galera::Absolute_path]    $ca                  = undef,
-  Optional[Galera::Absolute_path]    $crl                 = undef,
+  Optional[String]                   $ssldir              = undef,
+  Optional[String]                   $certificate         = undef,
+  Optional[String]                   $private_key         = undef,
+  Optional[String]                   $ca                  = undef,
+  Optional[String]                   $crl                 = undef,
   Array[String[1]]                   $compilers           = [],
   Array[Galera::Authorization_rule]  $authorization       = [],
   Hash[String[1], Integer[1]]        $limits              = {},
-  Optional[Galera::Postgresql]       $postgresql          = undef,
+  Optional[Variant[Hash, String]]    $postgresql          = undef,
   Optional[
     Variant[Sensitive[String], Sensitive[Deferred], Deferred]
   ]                                  $postgresql_password = undef,
@@ -94,6 +95,13 @@ class galera::orchestrator (
   Boolean                            $service_enable      = true,
 ) {
   galera::require_release()
+
+  ['ssldir', 'certificate', 'private_key', 'ca', 'crl'].each |$path| { galera::checked('path', $path) }
+  if galera::checked('postgresql', 'postgresql') {
+    galera::checked('hosts', 'postgresql.hosts')
+    ['sslrootcert', 'sslcrl', 'sslcert', 'sslkey'].each |$path| { galera::checked('path', "postgresql.${path}") }
+    assert_type(Galera::Postgresql, $postgresql)
+  }
 
   if !$postgresql and ($postgresql_password or !$peers.empty) {
     fail('galera::orchestrator: peers and postgresql_password need the parameter postgresql: a SQLite store cannot be shared')

@@ -20,10 +20,10 @@
 #     notify  => Class['galera::reboot'],
 #   }
 class galera::reboot (
-  Array[Pattern[/\A\/(var\/)?run\/[\w.\/-]+\z/]] $files  = ['/run/reboot-required'],
-  String[1]                                      $member = 'member',
+  Array[String] $files  = ['/run/reboot-required'],
+  String[1]     $member = 'member',
 ) {
-  $files.each |$file| {
+  galera::checked('run_files', 'files').each |$file| {
     exec { "ask for a reboot because of ${file}":
       command => 'true',
       onlyif  => "test -e ${file}",

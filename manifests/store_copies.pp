@@ -18,13 +18,16 @@
 # @example A copy every hour, for two days
 #   include galera::store_copies
 class galera::store_copies (
-  Enum['present', 'absent']           $ensure           = 'present',
-  Optional[Galera::Orchestrator_url]  $orchestrator_url = undef,
-  Galera::Absolute_path               $directory        = '/var/backups/plan-orchestrator',
-  Pattern[/\A[\w*][\w *:,.\/~+-]*\z/] $on_calendar      = 'hourly',
-  Integer[1]                          $keep             = 48,
+  Enum['present', 'absent']        $ensure           = 'present',
+  Optional[Variant[String, Array]] $orchestrator_url = undef,
+  String                           $directory        = '/var/backups/plan-orchestrator',
+  String                           $on_calendar      = 'hourly',
+  Integer[1]                       $keep             = 48,
 ) {
-  $urls      = $orchestrator_url.then |$given| { [$given].flatten.join(',') }
+  galera::checked('path', 'directory')
+  galera::checked('schedule', 'on_calendar')
+
+  $urls      = galera::checked('orchestrator', 'orchestrator_url').then |$given| { [$given].flatten.join(',') }
   $arguments = { 'directory' => $directory, 'keep' => $keep, 'orchestrator' => $urls }
   .filter |$_, $value| { $value != undef }.map |$option, $value| { "--${option}=${value}" }
 

@@ -98,13 +98,13 @@ RSpec.describe 'repositories' do
   end
 
   context 'in a folder' do
-    let(:settings) { { 'repository' => "#{home}/a folder/" } }
+    let(:settings) { { 'repository' => "#{home}/mes données/" } }
 
     it_behaves_like 'a repository'
 
     it 'has no plain text, and removes only old leftovers of uploads' do
       storage.write('incoming/1/a', 'a row of a user')
-      expect(File.binread("#{home}/a folder/#{cluster}/incoming/1/a.bin")).not_to include('a row')
+      expect(File.binread("#{home}/mes données/#{cluster}/incoming/1/a.bin")).not_to include('a row')
       expect { storage.delete_abandoned(Time.now - 60) }.not_to(change { storage.list('').keys })
       storage.delete_abandoned(Time.now + 60)
       expect(storage.list('')).to eq({})
@@ -139,8 +139,8 @@ RSpec.describe 'repositories' do
 
     it 'names a damaged file, and reads the others' do
       %w[a b c].each { |name| storage.write(name, 'text') }
-      File.truncate("#{home}/a folder/#{cluster}/a.bin", 50)
-      File.truncate("#{home}/a folder/#{cluster}/b.bin", 0)
+      File.truncate("#{home}/mes données/#{cluster}/a.bin", 50)
+      File.truncate("#{home}/mes données/#{cluster}/b.bin", 0)
       expect { storage.read_all(%w[a c]) }.to raise_error(backup::Damaged, /\Aa in the repository .* is damaged/)
       expect(storage.read_all(%w[a b c]) { |damaged| expect(damaged).to eq(%w[a b]) }).to eq('c' => 'text')
     end

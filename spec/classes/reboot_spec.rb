@@ -21,6 +21,6 @@ RSpec.describe 'galera::reboot' do
   context 'with a file that survives a reboot' do
     let(:params) { { files: ['/etc/hostname'] } }
 
-    it { is_expected.to compile.and_raise_error(/parameter 'files'/) }
+    it { is_expected.to compile.and_raise_error(/files must be paths in/) }
   end
 end

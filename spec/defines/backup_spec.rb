@@ -106,7 +106,7 @@ RSpec.describe 'galera::backup' do
 
   {
     { key: 'in plain text, too long' } => /parameter 'key' expects/,
-    { on_calendar: "daily\nUnit=other.service" } => /parameter 'on_calendar' expects/,
+    { on_calendar: "daily\nUnit=other.service" } => /on_calendar must be/,
     { cluster: 'other' } => /is for the cluster other, but this node is a member of cluster_1/,
     { repository: 's3://backups', s3_access_key_id: 'id' } => /needs s3_endpoint, s3_secret_access_key/,
     { repository: 'sftp://backup@nas/a' } => /needs sftp_host_keys, sftp_private_key or sftp_password/

@@ -91,8 +91,8 @@ RSpec.describe 'the defines of a member' do
       'without a cluster' => ['', /expects a value for parameter 'cluster'/],
       'with a cluster that is no string' => ['cluster => 1', /'cluster' expects a match for Galera::Cluster_title/],
       'with a wish that is no role' => ["cluster => 'c', desired_role => 'boss'", /parameter 'desired_role' expects/],
-      'with a URL that is no HTTPS' => ["cluster => 'c', orchestrator_url => 'http://x'", /'orchestrator_url' expects/],
-      'with a relative path' => ["cluster => 'c', datadir => 'data'", /parameter 'datadir' expects/],
+      'with a URL that is no HTTPS' => ["cluster => 'c', orchestrator_url => 'http://x'", /orchestrator_url must be/],
+      'with a relative path' => ["cluster => 'c', datadir => 'data'", /datadir must be an absolute path/],
       'with an attribute that it does not have' => ["cluster => 'c', roll => 1", /no parameter named 'roll'/]
     }.each do |mistake, (attributes, message)|
       it "is refused #{mistake}" do

@@ -1,0 +1,29 @@
+# frozen_string_literal: true
+
+require_relative '../../../puppet_x/galera/resources/parameter_forms'
+
+# Checks a parameter of the calling class or defined type. Its error shows a valid value, where that of a data type
+# would show a regular expression.
+#
+# @api private
+Puppet::Functions.create_function(:'galera::checked', Puppet::Functions::InternalFunction) do
+  # @param kind What the parameter holds, such as `duration` or `path`.
+  # @param name The parameter, or `PARAMETER.KEY` for an entry of a hash.
+  # @return [Any] Its value in the standard spelling, such as `30d` for `30 days`.
+  dispatch :checked do
+    scope_param
+    param 'String', :kind
+    param 'String', :name
+  end
+
+  def checked(scope, kind, name)
+    forms = PuppetX::Galera::ParameterForms
+    type, wanted = forms::KINDS.fetch(kind)
+    given = name.split('.').reduce(scope) { |holder, key| holder[key] }
+    value = forms.normalize(kind, given)
+    return value if value.nil? || Puppet::Pops::Types::TypeParser.singleton.parse(type, loader).instance?(value)
+
+    shown = ", not #{given.inspect}" unless given.inspect.match?(forms::CREDENTIALS)
+    raise ArgumentError, "#{scope.resource.ref}: #{name} must be #{wanted}#{shown}"
+  end
+end

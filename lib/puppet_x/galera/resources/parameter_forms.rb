@@ -1,0 +1,61 @@
+# frozen_string_literal: true
+
+module PuppetX
+  module Galera
+    # The durations, sizes, paths and URLs that manifests take, for the function galera::checked.
+    module ParameterForms
+      # For each kind, the Puppet type of its standard spelling, and its description in errors.
+      KINDS = {
+        'duration' => ['Galera::Duration',
+                       "a whole number of minutes, hours, days, weeks or years, such as '36h' or '30 days'"],
+        'rate' => ['Pattern[/\A[1-9]\d*[KMG]\z/]', "a whole number of KB, MB or GB a second, such as '20MB'"],
+        'memory' => ['Pattern[/\A[1-9](\d{2,}M|\d*G)\z/]',
+                     "a whole number of MB or GB, at least 100 MB, such as '512MB' or '16GB'"],
+        'schedule' => ['Pattern[/\A[\w*][\w ,.:*\/~+-]*\z/]',
+                       "a calendar event of systemd, such as 'hourly' or 'Mon..Fri 02:30'"],
+        'path' => ['Galera::Absolute_path',
+                   "an absolute path with only ASCII letters, digits and . _ + @ -, such as '/srv/galera'"],
+        'run_files' => ['Array[Pattern[/\A\/(var\/)?run\/[\w.\/-]+\z/]]',
+                        "paths in /run with only ASCII letters, digits and . _ -, such as ['/run/reboot-required']"],
+        'source' => ['Variant[Pattern[/\A(\/|puppet:\/\/)/], Deferred]',
+                     "an absolute path or a Puppet URL, such as '/srv/shop.sql' or 'puppet:///modules/site/shop.sql'"],
+        'repository' => ['Galera::Repository',
+                         'a folder or an ASCII URL without a password, whose path has only letters, digits, spaces ' \
+                         "and . _ + @ -, such as '/mnt/backup', 's3://bucket/prefix' or 'sftp://user@host:22/path'"],
+        'endpoint' => ['Pattern[/\Ahttps?:\/\/[^\s@]+\z/]',
+                       "a URL without credentials, such as 'https://s3.example.com'"],
+        'orchestrator' => ['Galera::Orchestrator_url',
+                           "a URL such as 'https://puppet.example.com:8146', or an array of them"],
+        'postgresql' => ['Hash',
+                         "a hash such as { 'hosts' => ['pg.example.com:5432'], 'database' => 'plans', " \
+                         "'user' => 'puppet' }, with the password in postgresql_password"],
+        'hosts' => ['Array[Pattern[/\A(?!\w+:\/\/)[^\s,]+\z/], 1, 8]',
+                    "an array of 1 to 8 hosts or socket directories, such as ['pg1', 'pg2:5433'], without URLs"]
+      }.freeze
+      # 'M' may mean months, and 'Mb' megabits.
+      DURATION = /\A(\d+) ?(m|(?i:mins?|minutes?|h|hrs?|hours?|d|days?|w|weeks?|y|years?))\z/.freeze
+      SIZE = %r{\A(\d+) ?(?![KMG]i?b)((?i:[kmg]))(?i:i?b)?(?:/s)?\z}.freeze
+      # Errors do not quote such a value.
+      CREDENTIALS = /:.*@|password/i.freeze
+
+      # The standard spelling of a value. One that is not understood is left for the type to refuse.
+      def self.normalize(kind, value)
+        return value.map { |one| normalize(kind, one) } if value.is_a?(Array)
+        return value unless value.is_a?(String)
+
+        case kind
+        when 'duration' then abbreviate(value, DURATION, &:downcase)
+        when 'rate', 'memory' then abbreviate(value, SIZE, &:upcase)
+        when 'orchestrator' then value.chomp('/')
+        else value
+        end
+      end
+
+      def self.abbreviate(text, pattern)
+        match = pattern.match(text.gsub(/[[:space:]]+/, ' ').strip)
+        match ? yield("#{match[1]}#{match[2].to_s[0]}") : text
+      end
+      private_class_method :abbreviate
+    end
+  end
+end

@@ -1,0 +1,78 @@
+# frozen_string_literal: true
+
+require 'spec_helper'
+require_relative '../support/site_catalog'
+
+RSpec.describe 'parameters as people type them' do
+  include_context "with a site's catalog"
+
+  backup = "galera::backup { 'b': cluster => 'c', key => Sensitive('sixteen letters!'), binlogs => true,"
+  member = "class { 'galera::member': cluster => 'c',"
+  orchestrator = "class { 'galera::orchestrator':"
+  of_members = %w[datadir config_file wsrep_provider kept_copies_directory orchestrator_url]
+
+  def error_of(manifest)
+    compile(manifest)
+    'no error'
+  rescue Puppet::Error => e
+    e.message
+  end
+
+  def show_a_form_of(name)
+    match(/#{name}\S* must be .*such as /).and(satisfy { |message| !message.match?(/Pattern|\\A|hush/) })
+  end
+
+  { 'keep_for' => { '30 days' => 2_592_000, '1 Year' => 31_622_400 }, 'max_age' => { '90 min' => 5400 },
+    'rehearse_every' => { '12H' => 43_200 }, 'upload_rate' => { '20MB' => '20M', '500 KiB/s' => '500K' },
+    'restore_memory' => { '16g' => '16G', "512\u00A0MB" => '512M' },
+    'repository' => { '/mnt/données' => '/mnt/données' } }.each do |name, values|
+    values.each do |text, value|
+      it "takes #{name} => '#{text}'" do
+        catalog = compile("#{member} } #{backup} #{name} => '#{text}' }")
+        expect(catalog.resource('Galera_backup[b]')[:settings]).to include(name => value)
+      end
+    end
+  end
+
+  it "takes an orchestrator's URL with a final slash" do
+    catalog = compile("#{member} orchestrator_url => ['https://a:8146/', 'https://b:8146'] }")
+    expect(catalog.resources.filter_map { |one| one[:orchestrator] }).to eq([%w[https://a:8146 https://b:8146]])
+  end
+
+  { backup => %w[on_calendar repository keep_for max_age rehearse_every upload_rate restore_memory work_directory
+                 s3_endpoint],
+    member => [*of_members, 'snapshot_source'],
+    orchestrator => %w[ssldir certificate private_key ca crl],
+    "galera::leader { 'm': cluster => 'c'," => of_members,
+    "galera::follower { 'm': cluster => 'c'," => of_members,
+    "galera::arbitrator { 'm': cluster => 'c'," => %w[config_file orchestrator_url],
+    "galera::haproxy { 'c':" => %w[orchestrator_url],
+    "class { 'galera':" => %w[libexec_directory mariadbd config_file wsrep_provider],
+    "class { 'galera::store_copies':" => %w[directory on_calendar orchestrator_url] }.each do |start, names|
+    names.each do |name|
+      it "shows a valid #{name} of #{start[/galera(::\w+)?/]}" do
+        expect(error_of("#{start} #{name} => '~/a' }")).to show_a_form_of(name)
+      end
+    end
+  end
+
+  { [backup, 'keep_for'] => [30, '30', '6M', '1 month', '0 days', '1.5h'],
+    [backup, 'upload_rate'] => [20, '20Mb', '20 Mbit/s', '1,5M'],
+    [backup, 'restore_memory'] => %w[16m 512KB],
+    [backup, 'repository'] => ['sftp://user:hush@nas/a', 'nas:/backup', "/a\n"],
+    [member, 'datadir'] => ['/mnt/données', '/a b'],
+    ["class { 'galera::reboot':", 'files'] => [['/tmp/reboot']],
+    [orchestrator, 'postgresql'] => ['postgresql://user:hush@pg/db', 'host=pg password=hush', { 'hosts' => 'pg' },
+                                     { 'hosts' => ['postgres://user:hush@pg/db'] },
+                                     { 'hosts' => ['pg'], 'sslkey' => 'key.pem' }] }.each do |(start, name), values|
+    values.each do |value|
+      it "refuses #{name} => #{value.inspect}" do
+        expect(error_of("#{start} #{name} => #{value.inspect} }")).to show_a_form_of(name)
+      end
+    end
+  end
+
+  it 'names an unknown key of postgresql' do
+    expect(error_of("#{orchestrator} postgresql => { hosts => ['pg'], url => 'a' } }")).to include("key 'url'")
+  end
+end
