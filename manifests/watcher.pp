@@ -2,8 +2,8 @@
 #
 # `galera-watch` checks the database server or the arbitrator every second, and whenever systemd reports a change. When
 # the orchestrator asks for it, the service starts an agent run that applies only the member's own resources, never two
-# at once, and none while Puppet is disabled. It is optional:
-# without it, a member reports only during its agent runs, and the cluster's health is unknown.
+# at once, and none while Puppet is disabled. Without it, a member reports only during its agent runs, cannot be the
+# writer, and leaves the cluster's health unknown.
 #
 # The service can also answer the health checks of load balancers, as the script `clustercheck` does. The members'
 # watchers then choose one writer among them.

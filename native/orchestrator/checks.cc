@@ -30,7 +30,8 @@ void drop_absent_causes(boost::json::object& overview) {
 
 void classify_entries(boost::json::object& overview, const boost::json::object& answer) {
   const auto* given = answer.if_contains("checks");
-  const boost::json::object table = given != nullptr && given->is_object() ? given->get_object() : boost::json::object();
+  const boost::json::object table =
+      given != nullptr && given->is_object() ? given->get_object() : boost::json::object();
   for (auto& wait : overview.at("waits").as_array()) {
     wait.as_object()["code"] = "blocked";
     wait.as_object()["severity"] = "critical";

@@ -11,10 +11,11 @@ module CheckCases
   # Of the clusters that are not declared as usual
   DECLARATIONS = {
     'plan_failed' => { heir: <<~PLAN },
-      public input Boolean loops { operator => true }
-      queue Boolean again
-      action start_loop { $_yes from $_by <- loops; true -> again }
-      action go_round { $_yes <- again; true -> again }
+      public input String failures { operator => true }
+      action give_up {
+        $why from $_by <- failures
+        $why -> fail
+      }
     PLAN
     'health_unknown' => { heir: "function overview(Hash $_heard) { fail('typo') }" },
     'members_missing' => { cluster_size: 4 },
@@ -27,7 +28,7 @@ module CheckCases
   end
 
   CLUSTER = {
-    'plan_failed' => -> { members.request('loops', true) },
+    'plan_failed' => -> { members.request('failures', 'a mistake') },
     'blocked' => -> { ALL.each { |number| member(number).stopped(seqno: 42) } },
     'cluster_down' => -> { see(ALL, **DOWN) },
     'member_awaited' => -> { lose_third_member },

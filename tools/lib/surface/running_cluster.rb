@@ -23,6 +23,7 @@ module Surface
       require_relative '../../../spec/support/formed_cluster'
       @cluster = FormedCluster.new(root: @tree.root)
       add_metrics
+      add_checks
       add_variables
       add_operator_inputs
       %w[status members].each { |action| add_json("command puppet galera #{action} json", watched { face(action) }) }
@@ -44,7 +45,9 @@ module Surface
     def report
       return unless File.exist?(@tree.program('galera-watch'))
 
-      @cluster.members.each_key { |name| @cluster.see(name, gauges: GAUGES, work: BackupFiles.at(Time.now.to_i)) }
+      @cluster.members.each_key do |name|
+        @cluster.see(name, gauges: GAUGES, agent: 'disabled', work: BackupFiles.at(Time.now.to_i))
+      end
     end
 
     def add_metrics
@@ -57,6 +60,13 @@ module Surface
           @listing.add("metric #{name} label #{label}")
         end
       end
+    end
+
+    def add_checks
+      return unless File.exist?(@tree.path('types/check.pp'))
+
+      overview = JSON.parse(@cluster.get("/plan/v1/clusters/#{FormedCluster::TITLE}/overview"))
+      overview.fetch('checks').each_key { |code| @listing.add("check #{code}") }
     end
 
     def add_variables
