@@ -30,5 +30,6 @@ RSpec.configure do |config|
   }
   # rspec-puppet compiles as if every program were there. Puppet keeps the providers it chose then: Solaris' for users.
   config.before { Puppet::Type.eachtype { |type| type.defaultprovider = nil } }
+  config.before { allow($stdout).to receive(:tty?).and_return(false) } # the status has another layout on a terminal
   config.after(:suite) { FileUtils.remove_entry(FIXTURE_MODULES) }
 end

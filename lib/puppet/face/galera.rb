@@ -154,7 +154,7 @@ Puppet::Face.define(:galera, '0.1.0') do
 
     when_invoked do |cluster, options|
       patience = PuppetX::Galera::Duration.seconds('--timeout', options[:timeout] || '10m')
-      api = PuppetX::Plan::Operator.at(options[:orchestrator]).with_reason(options[:reason])
+      api = PuppetX::Plan::Operator.at(options[:orchestrator], reason: options[:reason])
       preview = { dry_run: '--dry-run', noop: '--noop' }.select { |name, _| options[name] }.values
       next PuppetX::Galera::StartOfAll.new(api, cluster, patience: patience).call if preview.empty?
 
@@ -197,7 +197,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     shared_options :yes, :reason
 
     when_invoked do |cluster, member, options|
-      api = PuppetX::Plan::Operator.at(options[:orchestrator]).with_reason(options[:reason])
+      api = PuppetX::Plan::Operator.at(options[:orchestrator], reason: options[:reason])
       word = PuppetX::Galera::OperatorWord.new(api, cluster, member)
       input, flag = options.key?(:forget) ? ['gone_machines', ' --forget'] : ['exclusions', '']
       word.say(input, "puppet galera exclude #{cluster} #{member}#{flag} --yes", done: options.key?(:yes))
@@ -232,7 +232,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     end
 
     when_invoked do |cluster, member, options|
-      api = PuppetX::Plan::Operator.at(options[:orchestrator]).with_reason(options[:reason])
+      api = PuppetX::Plan::Operator.at(options[:orchestrator], reason: options[:reason])
       word = PuppetX::Galera::OperatorWord.new(api, cluster, member)
       command = "puppet galera bootstrap #{cluster} #{member} --yes"
       word.check_bootstrap

@@ -53,9 +53,9 @@ module PuppetX
       FAILURES = { 'unknown_cluster' => UnknownCluster, 'standby' => NotNow, 'overloaded' => NotNow }.freeze
       private_constant :NOT_TAKEN, :UNKNOWN_CA, :ANSWER_SECONDS, :BACKUP_SECONDS, :ATTEMPTS, :FAILURES
 
-      # +urls+: separated by commas.
-      def self.at(urls)
-        new(*(urls ? urls.strip.split(/\s*,\s*/) : default_urls))
+      # +urls+: separated by commas. +reason+: the timeline keeps its first 500 bytes with each order.
+      def self.at(urls, reason: nil)
+        new(*(urls ? urls.strip.split(/\s*,\s*/) : default_urls), reason: reason)
       end
 
       # Those of this host's orchestrator, or else of the Puppet Servers. A host's certname need not lead to it.
@@ -77,7 +77,8 @@ module PuppetX
       end
       private_class_method :listens?
 
-      def initialize(*urls)
+      def initialize(*urls, reason: nil)
+        @reason = reason && Table.printable(reason).strip.byteslice(0, 500).scrub('')
         @urls = urls.map { |url| url.chomp('/') }
         return if @urls.any? && @urls.all? { |url| url.start_with?('https://') }
 
@@ -129,11 +130,6 @@ module PuppetX
         fields = { 'module' => 'galera', 'person' => person, 'reason' => @reason }.compact
         query = fields.map { |name, text| "#{name}=#{segment(text)}" }.join('&')
         post("#{path_of(title)}/inputs/#{segment(input)}?#{query}", { 'value' => value, 'dry_run' => dry_run })
-      end
-
-      # The timeline keeps the first 500 bytes of it with each later order.
-      def with_reason(text)
-        tap { @reason = text && Table.printable(text).strip.byteslice(0, 500).scrub('') }
       end
 
       # The whole store, as the bytes of a SQLite file.

@@ -10,7 +10,8 @@ RSpec.describe 'the check in templates/galera-haproxy-helper.epp' do
     'HA-Proxy version 2.2.9-2+deb11u6' => /this host has 2.2/,
     'HAProxy version 2.4.22' => nil, 'HAProxy version 3.0.5' => nil }.each do |version, refusal|
     it "#{refusal ? 'refuses' : 'takes'} #{version}" do
-      _, error, status = Open3.capture3('sh', '-c', "fake_haproxy() { echo '#{version}'; }\n#{script}", '', 'check', 'f')
+      fake = "fake_haproxy() { echo '#{version}'; }\n"
+      _, error, status = Open3.capture3('sh', '-c', fake + script, '', 'check', 'f')
       expect([status.success?, error]).to match([refusal.nil?, refusal || ''])
     end
   end

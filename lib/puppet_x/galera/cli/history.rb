@@ -48,7 +48,7 @@ module PuppetX
           return ["The last #{@limit} of #{events.size} entries; --limit shows more."] if events.size > @limit
           return [] if recent.size < KEPT
 
-          ["Only the last #{KEPT} commands and #{KEPT} other entries are kept; the orchestrator's journal may have more."]
+          ["Only the last #{KEPT} commands and #{KEPT} other entries are kept; the journal may have older ones."]
         end
 
         def milliseconds(text)

@@ -95,7 +95,7 @@ module PuppetX
       end
 
       def api
-        Plan::Operator.at(@options[:orchestrator]).with_reason(@options[:reason])
+        Plan::Operator.at(@options[:orchestrator], reason: @options[:reason])
       end
 
       def patience

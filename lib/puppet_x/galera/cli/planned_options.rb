@@ -65,7 +65,7 @@ module PuppetX
 
       def work(default_timeout = DEFAULT_TIMEOUT)
         patience = Duration.seconds('--timeout', @options[:timeout] || default_timeout)
-        api = Plan::Operator.at(@options[:orchestrator]).with_reason(@options[:reason])
+        api = Plan::Operator.at(@options[:orchestrator], reason: @options[:reason])
         PlannedWork.new(api, @cluster, apply: @options[:yes] == true, patience: patience)
       end
 

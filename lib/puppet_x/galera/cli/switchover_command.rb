@@ -22,7 +22,7 @@ module PuppetX
           max_wait = Duration.seconds('--max-wait', options[:max_wait] || (options[:cut] ? '0' : DEFAULT_MAX_WAIT))
           @job_options = { 'seconds' => max_wait, 'cut' => options[:cut] == true }
           @seconds = options[:timeout] ? Duration.seconds('--timeout', options[:timeout]) : max_wait + MARGIN_SECONDS
-          @api = Plan::Operator.at(options[:orchestrator]).with_reason(options[:reason])
+          @api = Plan::Operator.at(options[:orchestrator], reason: options[:reason])
         end
 
         # Returns the hash of PlannedWork.

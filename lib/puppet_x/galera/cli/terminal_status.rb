@@ -21,11 +21,10 @@ module PuppetX
         # The worst comes first. Entries with the same next step share it, and consequences stand below their cause.
         def entries
           consequences, causes = (problems + waits + notices).partition { |one| one['cause'] }
-          groups = causes.group_by { |one| one['code'] }.map do |code, group|
-            [group, consequences.select { |one| one['cause'] == code }]
-          end
-          groups.sort_by.with_index { |pair, index| [rank(pair.flatten), index] }
-                .flat_map { |group, results| cause_lines(group) + result_lines(results) }
+          groups = causes.group_by { |one| one['code'] }
+          results = consequences.group_by { |one| one['cause'] }
+          codes = groups.keys.sort_by.with_index { |code, index| [rank(groups[code] + results[code].to_a), index] }
+          codes.flat_map { |code| cause_lines(groups[code]) + result_lines(results[code].to_a) }
         end
 
         # Without columns that are empty

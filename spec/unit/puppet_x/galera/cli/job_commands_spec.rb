@@ -16,7 +16,9 @@ RSpec.describe PuppetX::Galera::JobCommands do
     allow($stderr).to receive(:puts)
     allow(api).to receive(:order) do |_, _, request, dry_run:|
       requests << [request['task'], JSON.parse(request['options'])] unless dry_run
-      { 'by' => 'root', 'answers' => ['db1, db2', *remarks[request['task']]], 'after' => { 'waiting' => [] } }
+      job = { 'members' => %w[db1 db2] }
+      { 'by' => 'root', 'answers' => ['a list for people', *remarks[request['task']]],
+        'after' => { 'waiting' => [], 'variables' => { 'jobs' => Hash.new(job), 'restore' => { 'job' => job } } } }
     end
   end
 
