@@ -43,6 +43,20 @@ RSpec.describe 'galera::cluster' do
     end
   end
 
+  context 'with accepted checks' do
+    let(:params) { { accept: [{ 'code' => 'no_watcher' }, { 'code' => 'comparison_failed', 'table' => 'app.log' }] } }
+
+    it { expect(declaration['parameters']).to include('accepted_checks' => params[:accept]) }
+  end
+
+  { 'no_watcher' => 'app.log', 'comparison_failed' => 'log' }.each do |code, table|
+    context "when #{code} is accepted for the table #{table}" do
+      let(:params) { { accept: [{ 'code' => code, 'table' => table }] } }
+
+      it { is_expected.to compile.and_raise_error(/takes a table as schema.table, and only for .*comparison_failed/) }
+    end
+  end
+
   context 'with a size and more parameters' do
     let(:params) { { cluster_size: 5, parameters: { 'patience' => 10 } } }
 

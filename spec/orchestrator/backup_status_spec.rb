@@ -35,7 +35,7 @@ RSpec.describe 'backups in the overview, the status and the metrics' do
   end
 
   def table
-    PuppetX::Galera::ClusterStatus.table('clusters' => [status])
+    PuppetX::Galera::ClusterStatus.table({ 'clusters' => [status] })
   end
 
   def notices

@@ -32,6 +32,8 @@ RSpec.describe 'docs/monitoring' do
     added = { 'up' => [], 'ALERTS' => [] }
     # Only with PostgreSQL: native/tests/standby/operation_spec.rb checks these.
     %w[active standbys store_available].each { |name| added["plan_orchestrator_#{name}"] = %w[job instance] }
+    # Only with an accepted check: checks_spec.rb has these.
+    added['plan_orchestrator_check_accepted'] = %w[job instance cluster code member]
     samples = @metrics.lines.grep_v(/\A#/).map { |line| line.match(/\A(\w+)(?:\{(.*)\})? \S+\n\z/).captures }
     samples.each_with_object(added) do |(name, labels), all|
       all[name] = labels.to_s.scan(/(\w+)="(?:[^"\\]|\\.)*"/).flatten | %w[job instance]

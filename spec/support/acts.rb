@@ -47,7 +47,7 @@ RSpec.shared_context 'with acts' do
   end
 
   def other_file_says(what)
-    settings = instance_double(PuppetX::Galera::ServerSettings, contradiction: what)
+    settings = instance_double(PuppetX::Galera::ServerSettings, contradiction: what, bad_settings?: false)
     allow(PuppetX::Galera::ServerSettings)
       .to receive(:new).with('/etc/mysql/own.cnf', service: 'mariadb', server: server, state: state)
       .and_return(settings)

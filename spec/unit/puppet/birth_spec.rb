@@ -13,7 +13,7 @@ RSpec.describe 'The type galera_bootstrap at the birth of a cluster' do
   let(:unit) { instance_double(PuppetX::Galera::Unit, name: 'mariadb.service', journal: ['[ERROR] no such thing']) }
   let(:boot_id) { '6ccbd2e1-52e0-4556-997b-db403b6cfe72' }
   let(:grastate) { File.join(directory, 'grastate.dat') }
-  let(:settings) { instance_double(PuppetX::Galera::ServerSettings, contradiction: nil) }
+  let(:settings) { instance_double(PuppetX::Galera::ServerSettings, contradiction: nil, bad_settings?: false) }
   let(:done) { [] }
 
   before do

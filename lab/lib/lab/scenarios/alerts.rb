@@ -35,7 +35,7 @@ module Lab
   end
 
   Scenario.define 'alerts', 'a real Prometheus fires nothing during planned work, and does if no member takes writes' do
-    behind_proxies do
+    behind_proxies(restarts: 1..1) do
       Prometheus.new.run(File.join(log_dir, 'prometheus.log')) do |prometheus|
         do_planned_work
         note "seconds for which alerts were pending: #{prometheus.alerts('pending')}"
@@ -52,6 +52,7 @@ module Lab
 
   Scenario.define 'transfer-port-closed', 'a state transfer fails in a loop: status and agent run name port 4444' do
     formed_cluster
+    await_end_of_work
     with_closed_transfer_port([member(1), member(2)]) do
       planned('rebuild', 'db3', '--discard', '--yes', '--timeout', '0')
       await_status(/db3\S+ fails again and again during its state transfer; \d+ failed starts\n.*4444/)

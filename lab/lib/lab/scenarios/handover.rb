@@ -13,14 +13,14 @@ module Lab
 
     private
 
-    def behind_proxies
+    def behind_proxies(restarts: 0..0)
       formed_cluster
       change(PROXIED)
       with_proxies do
         start_proxies
         yield
       end
-      expect_whole
+      expect_whole(restarts: restarts)
     end
 
     def with_clients(kinds = ['ActiveRecord', 'no pool'], &block)

@@ -153,7 +153,7 @@ module PuppetX
         present = members.select { |member| member['role'] }.then { |cast| cast.empty? ? members : cast }
         return "#{present.size} of #{size} members" if health == 'healthy'
 
-        healthy_count(present, size, cluster['problems'])
+        healthy_count(present, size, health == 'unknown' ? cluster['problems'] : [])
       end
 
       def healthy_count(members, size, problems)
