@@ -17,8 +17,13 @@
 #   Each member uses the new secret after its next run, without a restart; the old one is valid until all members have
 #   the new one.
 # @param replication_tls
-#   Whether members use TLS with their Puppet certificates. A change takes effect at the next start of each member and
+#   Whether members use TLS with each other. A change takes effect at the next start of each member and
 #   interrupts nothing; restarted members and the others can still communicate.
+# @param own_keys
+#   Whether members recognize each other by keys of this cluster, instead of their Puppet certificates. By default a new
+#   cluster has its own keys, and an existing one stays as it is. After a change the members restart in turn.
+# @param key_version
+#   Change this number to replace the cluster's own keys. The members restart in turn.
 # @param allow_read_only
 #   Whether a maintenance, a restart or a reboot may stop a member while all others have `read_only`. By default it is
 #   refused, or waits. Set this if your proxy or your `drain_command` moves the writer.
@@ -51,6 +56,8 @@ define galera::cluster (
   Optional[Integer[0]]                       $restart_seconds    = undef,
   Optional[Integer[0]]                       $reboot_seconds     = undef,
   Array[Galera::Accepted_check, 0, 200]      $accept             = [],
+  Optional[Boolean]                          $own_keys           = undef,
+  Optional[Integer[1]]                       $key_version        = undef,
 ) {
   $of_tables = ['comparison_failed', 'primary_keys', 'unreplicated_tables']
   $accept.filter |$one| { $one['table'] }.each |$one| {
@@ -65,6 +72,8 @@ define galera::cluster (
     'adopt'              => $adopt,
     'sst_secret_version' => $sst_secret_version,
     'replication_tls'    => $replication_tls,
+    'own_keys'           => $own_keys,
+    'key_version'        => $key_version,
     'allow_read_only'    => $allow_read_only,
     'restart_seconds'    => $restart_seconds,
     'reboot_seconds'     => $reboot_seconds,

@@ -45,6 +45,9 @@
 # @param sst_tls
 #   Whether state transfers are encrypted in a cluster with `replication_tls`. Default: only those by mariabackup.
 #   With `true`, rsync uses stunnel and needs the package stunnel4 on every member.
+# @param client_tls
+#   The certificate for database clients: the paths `certificate` and `key`, and the `names` to which clients connect
+#   (docs/certificates.md). Members restart in turn to begin with it, and take a renewed one without a restart.
 # @param override_options
 #   Further settings of MariaDB by section of the option file, such as `{ 'mysqld' => { 'max_connections' => 500 } }`.
 #   Dynamic settings take effect at once; for the others the members restart one at a time. Settings that are fixed when
@@ -83,6 +86,7 @@ define galera::follower (
   Optional[String]                   $wsrep_provider         = undef,
   Optional[String[1]]                $wsrep_provider_options = undef,
   Optional[Boolean]                  $sst_tls                = undef,
+  Optional[Galera::Client_tls]       $client_tls             = undef,
   Optional[String[1]]                $package_ensure         = undef,
   Optional[String[1]]                $package_name           = undef,
   Optional[Integer[0, 3600]]         $drain_timeout          = undef,
@@ -108,6 +112,7 @@ define galera::follower (
     wsrep_provider         => $wsrep_provider,
     wsrep_provider_options => $wsrep_provider_options,
     sst_tls                => $sst_tls,
+    client_tls             => $client_tls,
     override_options       => $override_options,
     package_ensure         => $package_ensure,
     package_name           => $package_name,

@@ -67,6 +67,9 @@
 # @param sst_tls
 #   Whether state transfers are encrypted in a cluster with `replication_tls`. Default: only those by mariabackup.
 #   With `true`, rsync uses stunnel and needs the package stunnel4 on every member.
+# @param client_tls
+#   The certificate for database clients: the paths `certificate` and `key`, and the `names` to which clients connect
+#   (docs/certificates.md). Members restart in turn to begin with it, and take a renewed one without a restart.
 # @param override_options
 #   Further settings of MariaDB by section of the option file, such as `{ 'mysqld' => { 'max_connections' => 500 } }`.
 #   Dynamic settings take effect at once; for the others the members restart one at a time. Settings that are fixed when
@@ -106,6 +109,7 @@ define galera::host (
   Optional[String]                   $wsrep_provider         = undef,
   Optional[String[1]]                $wsrep_provider_options = undef,
   Optional[Boolean]                  $sst_tls                = undef,
+  Optional[Galera::Client_tls]       $client_tls             = undef,
   Optional[String[1]]                $package_ensure         = undef,
   Optional[String[1]]                $package_name           = undef,
   Optional[Integer[0, 3600]]         $drain_timeout          = undef,
@@ -117,6 +121,10 @@ define galera::host (
   Hash[String[1], Hash[String[1], Optional[Variant[Galera::Option_value, Deferred, Sensitive[Deferred], Array]]]] $override_options = {},
 ) {
   ['datadir', 'config_file', 'wsrep_provider', 'kept_copies_directory'].each |$path| { galera::checked('path', $path) }
+
+  if $client_tls and [$client_tls['certificate'], $client_tls['key']].any |$file| { $file !~ /\A\/.*\z/ } {
+    fail("Galera::Host[${title}]: 'certificate' and 'key' of client_tls must be the absolute paths of files on the member")
+  }
 
   contain galera
 
@@ -140,6 +148,7 @@ define galera::host (
     'wsrep_provider'         => $wsrep_provider.lest || { $galera::wsrep_provider },
     'wsrep_provider_options' => $wsrep_provider_options,
     'sst_tls'                => $sst_tls,
+    'client_tls'             => $client_tls,
     'override_options'       => $override_options ? { Hash[Any, Any, 1] => galera::checked_options($override_options), default => undef },
     'package_ensure'         => $package_ensure,
     'package_name'           => $package_name,

@@ -12,4 +12,6 @@ type Galera::Acceptable_check = Enum[
   'restore_running', 'rolling_restart', 'room', 'settings_reverted', 'several_writers', 'standby', 'stop_delayed',
   'unreplicated_tables', 'upgrade', 'upgrade_unfinished', 'weak_durability', 'weight', 'writer_unreachable',
   'writes_stalled', 'zero_state_uuid',
+  'keys_unsupported', 'old_keys_trusted', 'puppet_key',
+  'client_certificate_expired', 'client_certificate_expiring', 'client_certificate_refused',
 ]

@@ -12,5 +12,6 @@ type Galera::Announcement = Struct[{
   reboots         => Optional[Hash[String, String]],
   delayed         => Optional[Boolean],
   trial           => Optional[String],
+  certificate     => Optional[Galera::Client_certificate],
   reverted        => Optional[Struct[{ digests => Array[String], reason => String }]],
 }]

@@ -12,6 +12,8 @@
 # `orders`: planned work, by certname. `restore` and, by task, the other `jobs`: what operators have asked for.
 # `rebuilds`: members, by certname, that are to replace their data. `disputed`: those that wait for an operator after a vote.
 # `releases`: the release of MariaDB that each member last reported.
+# `keys`: the cluster's keyring. Without one, it uses the certificates of `puppet`, has `requested` the members' key
+# states to create one, or is `undecided` before its first start.
 type Galera::Outlook = Struct[{
   primaries              => Array[String[1]],
   Optional[welcome]      => Hash[String[1], String],
@@ -29,6 +31,7 @@ type Galera::Outlook = Struct[{
   Optional[disputed]     => Array[String[1]],
   Optional[releases]     => Hash[String[1], String],
   Optional[pause]        => Galera::Pause,
+  Optional[keys]         => Variant[Galera::Keyring, Enum['puppet', 'requested', 'undecided']],
   obstacle               => Optional[Struct[{
     for  => String[1],
     risk => String[1],

@@ -17,6 +17,8 @@ module CheckCases
         $why -> fail
       }
     PLAN
+    'old_keys_trusted' => { own_keys: true },
+    'keys_unsupported' => { own_keys: true },
     'health_unknown' => { heir: "function overview(Hash $_heard) { fail('typo') }" },
     'members_missing' => { cluster_size: 4 },
     'arbitrator_detached' => { cluster_size: 4 }
@@ -116,7 +118,15 @@ module CheckCases
     'rehearsal_overdue' => -> { see_backup(backup: { rehearsing_since: 1 }, rehearsal: { results: {} }) }
   }.freeze
 
-  CASES = CLUSTER.merge(CLIENTS, DATA).freeze
+  KEYS = {
+    'old_keys_trusted' => -> { member(1).report_keys },
+    'keys_unsupported' => -> { member(3).join(supports_keys: nil).then { member(3).report_state } },
+    'client_certificate_refused' => -> { member(3).announce(certificate: { refusal: 'it has another name' }) },
+    'client_certificate_expiring' => -> { member(3).announce(certificate: { renew_from: 1, expires: 4_000_000_000 }) },
+    'client_certificate_expired' => -> { member(3).announce(certificate: { renew_from: 1, expires: 2 }) }
+  }.freeze
+
+  CASES = CLUSTER.merge(CLIENTS, DATA, KEYS).freeze
 
   def self.stage(daemon, code, **parameters)
     StagedCluster.new(daemon, **DECLARATIONS.fetch(code, {}), **parameters)

@@ -60,6 +60,17 @@ class ScriptedMember
     post('announcements', news)
   end
 
+  # What the cluster's outlook says about keys
+  def keys
+    exchange
+    @inbox['outlook'].last['keys']
+  end
+
+  def report_keys(keyring = [keys].grep(Hash).first, **fields)
+    entropy = { '__ptype' => 'Sensitive', '__pvalue' => "#{@certname}-#{@sent}" }
+    post('key_states', { keyring: keyring, loaded: true, entropy: entropy, **fields })
+  end
+
   def want_turn
     post('wanted_turns', true)
   end

@@ -1,14 +1,22 @@
 # frozen_string_literal: true
 
 require_relative '../../puppet_x/galera/system/parameters'
+require_relative '../../puppet_x/galera/resources/type_mixins'
 
 Puppet::Type.newtype(:galera_certificate) do
   @doc = <<~DOC
-    @summary Keeps a copy of the node's Puppet certificate where mariadbd can read it.
+    @summary Keeps the member's certificate for replication where mariadbd can read it.
 
     Requested by plans, for clusters whose members use TLS. `directory` contains `member.pem` (key and certificate, mode 0600)
-    and `ca.pem`. When Puppet's certificate is renewed, the copy is updated, and a running server uses it for new connections
-    at once.
+    and `ca.pem`. They are made from the cluster's keyring, or are copies of Puppet's files. When they change, a running
+    server uses them for new connections at once.
+
+    | key of the plan's data | value |
+    | --- | --- |
+    | `keyring` | the `Galera::Keyring` on this node, if it has one |
+    | `loaded` | whether no running server still uses earlier files |
+    | `stale_invocation` | the systemd invocation of a server that trusts a dropped authority until it restarts |
+    | `entropy` | a new random secret, from which the cluster can make an authority |
 
     @example
       galera_certificate { 'member': }
@@ -42,13 +50,26 @@ Puppet::Type.newtype(:galera_certificate) do
     desc 'A service that cannot reload certificates, such as that of garbd. If it runs, it is restarted for new ones.'
   end
 
+  newparam(:service) do
+    desc 'The systemd service of mariadbd.'
+  end
+
+  newparam(:keys) do
+    desc <<~DOC
+      A `Galera::Keyring`, which the node stores unless it has a later revision; or `puppet`, which removes the stored one.
+      By default the node uses the stored one, or else Puppet's certificate. `undecided` is the same, but creates no files.
+    DOC
+  end
+
   newproperty(:current) do
-    desc "Whether the copies are identical to Puppet's files; `true` is the only value."
+    desc 'Whether the files are up to date; `true` is the only value.'
     newvalues(:true)
     defaultto :true
 
     def change_to_s(_current, _desired)
-      "copied this node's certificate to #{resource[:directory]}"
+      "wrote this node's certificate to #{resource[:directory]}"
     end
   end
 end
+
+PuppetX::Galera::TypeMixins.add_to(:galera_certificate, provider_data: true)

@@ -51,8 +51,12 @@ module PuppetX
                 "set crl_refresh_interval in puppet.conf, and check that the CA's own list is newer")
       end
 
+      def warn_from(validity)
+        validity.end - [WARNING_PERIOD, (validity.end - validity.begin) / 4].min
+      end
+
       def warning(what, validity, now, advice)
-        return if now < validity.end - [WARNING_PERIOD, (validity.end - validity.begin) / 4].min
+        return if now < warn_from(validity)
 
         "#{what} #{validity.end > now ? 'expires' : 'expired'} on #{validity.end.utc.strftime('%F %T UTC')}, " \
           "after which this node cannot connect to its cluster: #{advice}"

@@ -202,7 +202,7 @@ RSpec.describe 'the settings of a user in the configuration file' do
     %w[mysqld default_storage_engine MyISAM] => /Galera replicates only InnoDB/,
     ['mysqld', 'innodb_autoinc_lock_mode', 1] => /Galera needs 2/,
     ['mysqld', 'wsrep_provider_options', 'socket.ssl=no'] => /replicates only over TLS/,
-    ['mysqld', 'wsrep_provider_options', 'socket.ssl_cert=/own.pem'] => /Puppet's certificates/,
+    ['mysqld', 'wsrep_provider_options', 'socket.ssl_cert=/own.pem'] => /that this module manages/,
     ['mysqld', 'wsrep_provider_options', 'pc.ignore_sb=true'] => /both sides would keep accepting/ }
     .each do |(section, name, value), reason|
     it "refuses #{name} = #{value} in [#{section}], and says why" do

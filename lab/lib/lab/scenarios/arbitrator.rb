@@ -42,11 +42,14 @@ Lab::Scenario.define 'arbitrator',
     run = run_agent(member(3))
     expect_ok run
     expect run.output.match?(/The certificate \S+ expires on/), 'the run does not warn of the expiry'
-    expect member(3).try('pgrep', '-x', 'garbd').out != before, 'garbd runs with its old certificate'
+    expect member(3).try('pgrep', '-x', 'garbd').out == before, "garbd was restarted for Puppet's certificate"
     expect_expiry_metric(member(3), certificate)
     wait_for_arbitrator(data)
   end
-  expect_ok run_agent(member(3))
+  declare_cluster({ 'key_version' => 2 })
+  server.environment.write_node(member(3).certname, 'arbitrator' => true)
+  keep_ledger(data) { run_until_settled(rounds: 8) }
+  expect keyring(member(1))['revision'] == 4, 'the keys have not changed'
   wait_for_arbitrator(data)
 
   keep_ledger(data) do |ledger|

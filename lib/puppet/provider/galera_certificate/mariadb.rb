@@ -1,5 +1,7 @@
 # frozen_string_literal: true
 
+require 'securerandom'
+require_relative '../../../puppet_x/galera/mariadb/unit'
 require_relative '../../../puppet_x/galera/system/command'
 require_relative '../../../puppet_x/galera/transfer/member_certificate'
 require_relative '../../../puppet_x/galera/mariadb/server'
@@ -7,24 +9,35 @@ require_relative '../../../puppet_x/galera/tuning/assignments'
 require_relative '../../../puppet_x/galera/tuning/variables'
 
 Puppet::Type.type(:galera_certificate).provide(:mariadb) do
-  desc 'MariaDB on Linux; the certificate of the node is that of Puppet.'
+  desc 'MariaDB on Linux.'
 
   def current
     files.current? ? :true : :false
   end
 
   def current=(_value)
-    files.write { resource[:restart] ? restart(resource[:restart]) : reload }
+    files.write(invocation) { resource[:restart] ? restart(resource[:restart]) : reload }
+  end
+
+  def plan_data
+    files.state.merge('entropy' => Puppet::Pops::Types::PSensitiveType::Sensitive.new(SecureRandom.hex(32)))
   end
 
   private
 
-  # A server that gives no answer may encrypt its replication.
+  # Of the running server, or nil
+  def invocation
+    unit = PuppetX::Galera::Unit.new(resource[:service]).look if resource[:service]
+    unit.invocation if unit&.running?
+  end
+
+  # Returns whether no server uses the old files any more. One that is starting has read them, and takes no SQL yet.
   def reload
     server = PuppetX::Galera::Server.new
     status = server.status
     reload_tls(server) if status.encrypts?
-    return if %w[ok none].include?(status.sql)
+    return true if status.sql == 'ok'
+    return invocation.nil? if status.sql == 'none'
 
     raise Puppet::Error, "the database server still uses its old certificate: #{status.reason}"
   end
@@ -38,9 +51,12 @@ Puppet::Type.type(:galera_certificate).provide(:mariadb) do
   def restart(service)
     result = PuppetX::Galera::Command.run('systemctl', 'try-restart', service, timeout: 150)
     raise Puppet::Error, "#{service} was not restarted for the new certificate: #{result.complaint}" unless result.ok?
+
+    true
   end
 
   def files
-    @files ||= PuppetX::Galera::MemberCertificate.new(resource[:directory], resource[:user], group: resource[:group])
+    @files ||= PuppetX::Galera::MemberCertificate.new(resource[:directory], resource[:user],
+                                                      group: resource[:group], keys: resource[:keys])
   end
 end

@@ -4,6 +4,7 @@ require_relative '../mariadb/server'
 require_relative '../member/kept_copies'
 require_relative '../member/peer_probe'
 require_relative '../system/reach'
+require_relative '../transfer/member_certificate'
 require_relative '../upgrade/upgrade_check'
 require_relative 'facts'
 require_relative 'table_list'
@@ -14,7 +15,7 @@ module PuppetX
     module Doctor
       # The doctor's job on a member: what its watcher cannot see. Each check returns pairs of a problem and its fix.
       class MemberChecks
-        CHECKS = %w[ports weight engines primary_keys room upgrade].freeze
+        CHECKS = %w[ports weight engines primary_keys room upgrade puppet_key].freeze
         # The watcher drops a status file of more than 16 KiB.
         MAX_BYTES = 600
         MAX_LIST_BYTES = 3000
@@ -70,6 +71,13 @@ module PuppetX
 
           [["pc.weight is #{own} of #{total} in all: if it fails, the others have no quorum",
             "give each member less than half of the sum, with 'pc.weight' in wsrep_provider_options"]]
+        end
+
+        def puppet_key
+          return [] unless status.encrypts? && MemberCertificate.new(MemberCertificate::DIRECTORY, 'mysql').puppet_key?
+
+          [["admits every machine with a Puppet certificate, and the account mysql can read the node's Puppet key",
+            "set 'own_keys => true' in galera::cluster (docs/replication.md#keys)"]]
         end
 
         def engines

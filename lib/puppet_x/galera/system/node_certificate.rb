@@ -31,6 +31,10 @@ module PuppetX
                              "#{Puppet[:passfile]} does not have it: #{e.message}"
       end
 
+      def elliptic?
+        OpenSSL::X509::Certificate.new(File.read(path)).public_key.is_a?(OpenSSL::PKey::EC)
+      end
+
       # Why this is not a certificate that Puppet's CA gave somebody and that is good now, or nil: as the agent judges
       # that of its server. If it checks revocation and has no list, every certificate is refused.
       def objection(pem)

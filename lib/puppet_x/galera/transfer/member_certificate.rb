@@ -2,61 +2,96 @@
 
 require 'fileutils'
 require_relative '../system/durable'
-require_relative '../system/node_certificate'
 require_relative '../system/owned_file'
+require_relative 'keyring'
 
 module PuppetX
   module Galera
-    # The node's certificate and key, and the certificates of Puppet's CA, where mariadbd can read them:
+    # The files with which a member's server authenticates to the others:
     #
-    #   member.pem  key and certificate, in one file so that they are never of two kinds; only mariadbd may read it
-    #   ca.pem      what the certificates of the others are verified with
-    #   unread      exists while a running server may still use the previous ones
+    #   member.pem    key and certificate, in one file so that they are never of two kinds; only mariadbd may read it
+    #   ca.pem        what the certificates of the others are verified with
+    #   keyring.json  the cluster's Keyring, from which both are made; without it, they are copies of Puppet's
+    #   unread        exists while a running server may still use the previous ones
+    #   stale         the systemd invocation of a server that still trusts an authority which has left ca.pem
     class MemberCertificate
-      # +group+ may read the key, too.
-      def initialize(directory, user, group: nil)
+      DIRECTORY = '/var/lib/galera-member/tls'
+
+      # +group+ may read the key, too. +keys+: as in galera_certificate.
+      def initialize(directory, user, group: nil, keys: nil)
         @directory = directory
         @user = user
         @group = group
+        @keys = keys
       end
 
-      # As Puppet's are now, for nobody else, and in use?
+      # As they should be, for nobody else, and in use?
       def current?
-        !File.exist?(unread) && wanted.all? { |name, (content, mode)| file(name, mode).right?(content) }
+        return true if @keys == 'undecided' && !stored.fields && !File.exist?(path('member.pem'))
+
+        !File.exist?(unread) && keyring.fields == stored.fields &&
+          wanted.all? { |name, (content, mode)| file(name, mode).right?(content) }
       end
 
-      # The block makes a running server read the files, unless only their owner or mode has changed. If it fails, the
-      # next run writes them again.
-      def write
+      # The block makes a running server read the files, unless only their owner or mode has changed. If it fails or
+      # returns false, the next run tries again. +invocation+: that of the running server.
+      def write(invocation = nil)
         FileUtils.mkdir_p(@directory, mode: 0o755)
         Durable.write(unread, '') unless same_content?
+        Durable.write(path('stale'), invocation) if invocation && drops_authority?
+        keyring.write(path('keyring.json'))
         wanted.each { |name, (content, mode)| file(name, mode).write(content) }
-        yield if File.exist?(unread)
-        Durable.unlink(unread)
+        Durable.unlink(unread) if File.exist?(unread) && yield
+      end
+
+      # For a Galera::Key_state
+      def state
+        { 'keyring' => stored.to_plan, 'loaded' => !File.exist?(unread),
+          'stale_invocation' => (File.read(path('stale')) if File.exist?(path('stale'))) }
+      end
+
+      def puppet_key?
+        File.exist?(path('member.pem')) && stored.authorities.first == Keyring::PUPPET
       end
 
       private
 
+      def stored
+        Keyring.read(path('keyring.json'))
+      end
+
+      def keyring
+        @keyring ||= given&.replaces?(stored) ? given : stored
+      end
+
+      def given
+        return Keyring.from_plan(@keys) if @keys.is_a?(Hash)
+
+        Keyring.new(nil) if @keys == Keyring::PUPPET
+      end
+
+      def drops_authority?
+        File.exist?(path('ca.pem')) && (stored.authorities - keyring.authorities).any?
+      end
+
+      def path(name)
+        File.join(@directory, name)
+      end
+
       def unread
-        File.join(@directory, 'unread')
+        path('unread')
       end
 
       def same_content?
-        wanted.all? do |name, (content, _)|
-          path = File.join(@directory, name)
-          File.file?(path) && File.read(path) == content
-        end
+        wanted.all? { |name, (content, _)| File.file?(path(name)) && File.read(path(name)) == content }
       end
 
       def wanted
-        @wanted ||= {
-          'ca.pem' => [File.read(NodeCertificate.authority_path), 0o644],
-          'member.pem' => [NodeCertificate.key + File.read(NodeCertificate.path), @group ? 0o640 : 0o600]
-        }
+        @wanted ||= { 'ca.pem' => [keyring.ca_pem, 0o644], 'member.pem' => [keyring.member_pem, @group ? 0o640 : 0o600] }
       end
 
       def file(name, mode)
-        OwnedFile.new(File.join(@directory, name), @user, mode, group: @group)
+        OwnedFile.new(path(name), @user, mode, group: @group)
       end
     end
   end

@@ -1,0 +1,55 @@
+# frozen_string_literal: true
+
+# The site's certificate for database clients.
+module Lab
+  # What these have in common.
+  class Scenario
+    CLIENT_TLS = { 'certificate' => '/etc/site/db.pem', 'key' => '/etc/site/db.key',
+                   'names' => ['proxy1.lab.test'] }.freeze
+
+    private
+
+    # Returns the certificate, which is its own CA.
+    def give_site_certificate(name)
+      certificate, key = %w[db.pem db.key].map { |file| File.join(log_dir, file) }
+      Shell.run('openssl', 'req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '90', '-subj', "/CN=#{name}",
+                '-addext', "subjectAltName=DNS:#{name}", '-keyout', key, '-out', certificate)
+      cluster.members.each do |machine|
+        machine.write(CLIENT_TLS['certificate'], File.read(certificate))
+        machine.write(CLIENT_TLS['key'], File.read(key), mode: 0o600)
+      end
+      File.read(certificate)
+    end
+
+    def verifies_with?(authority)
+      member(1).write('/root/site-ca.pem', authority)
+      member(1).try('mariadb', '--no-defaults', '--host=proxy1.lab.test', "--port=#{Haproxy::PORT}",
+                    "--user=#{BalancedClient::ACCOUNT}", '--ssl-ca=/root/site-ca.pem', '--ssl-verify-server-cert',
+                    '--execute=SELECT 1').ok?
+    end
+
+    def expect_wrong_certificate_refused(last_good)
+      give_site_certificate('other.lab.test')
+      expect run_on(cluster.members).none?(&:ok?), 'a run has accepted a certificate for another name'
+      await_status(/\A\S+ healthy/, /db1\S+ cannot use .* not valid for proxy1/)
+      expect verifies_with?(last_good), 'the last good certificate is gone'
+    end
+  end
+
+  Scenario.define 'client-tls', "clients verify the proxy's name; a renewal needs no restart; a wrong one is refused" do
+    behind_proxies do
+      first = give_site_certificate('proxy1.lab.test')
+      change(Scenario::PROXIED.merge('member_parameters' => { 'client_tls' => Scenario::CLIENT_TLS }))
+      keep_ledger { run_until_settled }
+      expect verifies_with?(first), 'a client cannot verify the certificate through the proxy'
+      expect_databases_untouched do
+        expect_wrong_certificate_refused(first)
+        second = give_site_certificate('proxy1.lab.test')
+        expect_ok run_together
+        expect verifies_with?(second) && !verifies_with?(first), 'the renewed certificate is not in use'
+      end
+      planned('rebuild', 'db3', '--discard', '--yes')
+      await_status(/\A\S+ healthy/, /\A(?!.*client_tls)/m)
+    end
+  end
+end

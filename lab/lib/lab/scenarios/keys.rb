@@ -1,0 +1,137 @@
+# frozen_string_literal: true
+
+# A cluster's own keys: whom they keep out, and how they change.
+module Lab
+  # What these have in common.
+  class Scenario
+    TLS = '/var/lib/galera-member/tls'
+    GUEST = '/var/lib/guest'
+    OTHER_CLUSTER = <<~PUPPET
+      galera_certificate { 'other':
+        directory => '#{GUEST}',
+        keys      => { origin => 'other', revision => 1, version => 1, current => Sensitive('of another cluster') },
+      }
+    PUPPET
+
+    private
+
+    def keyring(machine)
+      JSON.parse(machine.run('cat', "#{TLS}/keyring.json")).fetch('keyring')
+    end
+
+    def await_keys(revision, machines = cluster.members)
+      Shell.wait_until("revision #{revision} of the keys", seconds: PLANNED_SECONDS, every: 2) do
+        machines.all? { |machine| keyring(machine)['revision'] == revision }
+      end
+      await_status(/\A\S+ healthy/, /\A(?!.*old keys)/m)
+    end
+
+    def puppet_file(machine, setting)
+      machine.run('cat', machine.run(*machine.puppet, 'config', 'print', setting).strip)
+    end
+
+    def files_of_mysql_with(machine, text)
+      machine.try('runuser', '-u', 'mysql', '--', 'grep', '-rlsF', '--devices=skip', '--file=-',
+                  '/etc', '/var/lib', '/var/cache/puppet', '/var/log', '/run', '/tmp', input: text).out.split
+    end
+
+    def expect_secrets_hidden_from_mysql(machine)
+      [puppet_file(machine, 'hostprivkey').lines[-4], keyring(machine)['current']].each do |secret|
+        found = files_of_mysql_with(machine, secret)
+        expect found.empty?, "mysql can read a secret of root in #{found.join(', ')}"
+      end
+    end
+
+    # A server with this key and certificate, which trusts the members
+    def joins_with?(machine, pem)
+      machine.write("#{GUEST}/member.pem", pem)
+      machine.write("#{GUEST}/ca.pem", member(1).run('cat', "#{TLS}/ca.pem"))
+      options = "socket.ssl_key=#{GUEST}/member.pem;socket.ssl_cert=#{GUEST}/member.pem;" \
+                "socket.ssl_ca=#{GUEST}/ca.pem;pc.wait_prim_timeout=PT3S;pc.recovery=no;pc.weight=0"
+      machine.run('chown', '-R', 'mysql', GUEST)
+      result = machine.try('timeout', '--kill-after=20', '15', 'mariadbd', '--user=mysql', '--skip-log-error',
+                           "--wsrep-provider-options=#{options}")
+      File.write(File.join(log_dir, 'guests.log'), result.err, mode: 'a')
+      result.err.include?('view_id(PRIM')
+    end
+
+    def expect_only_members_to_join(guest)
+      guest.run(*guest.puppet, 'apply', '--execute', OTHER_CLUSTER)
+      { 'the key of a removed member' => guest.run('cat', "#{TLS}/member.pem"),
+        'a key of another cluster' => guest.run('cat', "#{GUEST}/member.pem"),
+        'a Puppet certificate' => puppet_file(guest, 'hostprivkey') + puppet_file(guest, 'hostcert') }
+        .each { |what, pem| expect !joins_with?(guest, pem), "a server with #{what} has joined" }
+      expect joins_with?(guest, member(1).run('cat', "#{TLS}/member.pem")), "not even a member's key is accepted"
+    end
+
+    # db3 leaves with its Puppet certificate, after it has learnt of the new authority.
+    def move_keys_halfway
+      declare_cluster({ 'own_keys' => true }, BY_BACKUP)
+      [1, 2, 3].each { |number| expect_ok run_agent(member(number)) }
+      member(3).shut_down
+      [1, 2, 1].each { |number| expect_ok run_agent(member(number)) }
+      expect keyring(member(1))['previous'] == 'puppet', 'db1 does not use the new keys yet'
+      note await_status(/their change waits for db3/)
+    end
+
+    def take_release_with_old_keys
+      server.install_module(Release.find)
+      generate_types('production')
+      expect_databases_untouched { expect_ok [orchestrator_run, *run_together] }
+      found = files_of_mysql_with(member(1), puppet_file(member(1), 'hostprivkey').lines[-4])
+      expect found == ["#{TLS}/member.pem"], "the cluster has not kept its keys: #{found}"
+    end
+  end
+
+  Scenario.define 'keys-members-only', 'a Puppet certificate, another cluster and a removed member cannot join' do
+    formed_cluster
+    self.class.spoilt = true
+    expect_secrets_hidden_from_mysql(member(1))
+    rest = [member(1), member(2)]
+    keep_ledger(rest) do
+      declare_cluster({}, 'cluster_size' => 2)
+      server.environment.write_node(member(3).certname, 'member_parameters' => { 'ensure' => 'absent' })
+      expect_ok run_on([member(3)])
+      await_keys(4, rest)
+    end
+    expect_only_members_to_join(member(3))
+  end
+
+  Scenario.define 'keys-lost-store', 'the members bring the keys back, a new machine gets them, and they change' do
+    with_ledger do
+      self.class.spoilt = true
+      before = keyring(member(1))
+      with_orchestrator_stopped { |host| host.run('sh', '-c', "rm -f #{Scenario::STORE} #{Scenario::STORE}-*") }
+      expect_databases_untouched { expect_ok run_on([member(1), member(2)]) }
+      come_back_with_new_disk(3)
+      expect keyring(member(3)) == before, 'the new machine has other keys'
+      declare_cluster({ 'key_version' => 2 })
+      await_keys(4)
+      expect keyring(member(1))['current'] != before['current'], 'the keys have not changed'
+    end
+  end
+
+  Scenario.define 'keys-from-0.4.0', 'a cluster moves to its own keys, with a member away and a power cut halfway' do
+    manual_runs
+    server.install_module(EarlierRelease.find('712d313'))
+    generate_types('production')
+    fresh_cluster(Scenario::BY_BACKUP)
+    self.class.spoilt = true
+    expect_ok run_together
+    keep_ledger do |ledger|
+      take_release_with_old_keys
+      move_keys_halfway
+      cut(member(1), member(2))
+      boot(*cluster.members)
+      change(Scenario::BY_BACKUP.merge(Scenario::WATCHED, 'cluster_parameters' => { 'own_keys' => true }))
+      expect_ok run_on(cluster.members)
+      await_keys(3)
+      ledger.wait_for_rows(5)
+    end
+    expect_whole(restarts: 0..1)
+    expect_secrets_hidden_from_mysql(member(3))
+    come_back_with_new_disk(2)
+  ensure
+    server.install_module(Release.find)
+  end
+end

@@ -1,0 +1,144 @@
+# frozen_string_literal: true
+
+require 'spec_helper'
+require 'puppet'
+require_relative '../../support/certificates'
+
+# Real providers, files and OpenSSL; the database server and its unit are doubles.
+RSpec.describe 'The types of certificates' do
+  sensitive = Puppet::Pops::Types::PSensitiveType::Sensitive
+  let(:directory) { Dir.mktmpdir }
+  let(:status) { PuppetX::Galera::Server::Status.new(sql: 'ok') }
+  let(:options) { [] }
+  let(:server) { instance_double(PuppetX::Galera::Server, status: status, execute: '', options: options) }
+
+  before do
+    Puppet[:certname] = 'db1'
+    %i[statedir statefile transactionstorefile].each { |name| Puppet[name] = path(name.to_s) }
+    Certificates.write(directory, 'db1')
+    { hostcert: 'certs/db1.pem', hostprivkey: 'private_keys/db1.pem', localcacert: 'certs/ca.pem' }
+      .each { |setting, file| Puppet[setting] = path(file) }
+    %i[galera_certificate galera_client_certificate].each { |name| Puppet::Type.type(name).provider(:mariadb) }
+    look = PuppetX::Galera::Unit::Look.new(main_pid: Process.pid, invocation: 'first')
+    allow(PuppetX::Galera::Server).to receive(:new).and_return(server)
+    allow(PuppetX::Galera::Unit).to receive(:new).and_return(instance_double(PuppetX::Galera::Unit, look: look))
+  end
+
+  after { FileUtils.remove_entry(directory) }
+
+  def path(name)
+    File.join(directory, name)
+  end
+
+  def apply(type, **parameters)
+    resource = Puppet::Type.type(type).new(name: 'one', user: Etc.getpwuid.name, service: 'mariadb', **parameters)
+    catalog = Puppet::Resource::Catalog.new.tap { |one| one.add_resource(resource) }
+    result = catalog.apply.report.resource_statuses[resource.ref]
+    resource.plan_data.merge('changed' => result.changed, 'failed' => result.failed)
+  end
+
+  describe 'galera_certificate' do
+    old, new = %w[old new].map { |text| sensitive.new(text) }
+    steps = [{ 'current' => 'puppet', 'next' => old }, { 'current' => old, 'previous' => 'puppet' }, { 'current' => old },
+             { 'current' => old, 'next' => new }, { 'current' => new, 'previous' => old }, { 'current' => new }]
+            .map.with_index(1) { |step, revision| step.merge('origin' => 'a', 'revision' => revision, 'version' => 1) }
+
+    def install(keys, member = 'tls')
+      apply(:galera_certificate, directory: path(member.to_s), **{ keys: keys }.compact)
+    end
+
+    def accepts?(member, peer)
+      store = OpenSSL::X509::Store.new.add_file(path("#{member}/ca.pem"))
+      store.verify(OpenSSL::X509::Certificate.new(File.read(path("#{peer}/member.pem"))))
+    end
+
+    it 'lets members connect that are one step apart, and none with a dropped authority' do
+      [nil, *steps].each_with_index { |keys, member| install(keys, member) }
+      expect((0..6).each_cons(2)).to all(satisfy { |one, other| accepts?(one, other) && accepts?(other, one) })
+      expect([accepts?(3, 0), accepts?(6, 3)]).to eq([false, false])
+    end
+
+    it "never copies Puppet's key for a new cluster, and keeps the keyring from others" do
+      expect([install('undecided')['changed'], File.exist?(path('tls'))]).to eq([false, false])
+      expect(install(steps[2])['keyring']).to include('current' => an_instance_of(sensitive))
+      expect(File.read(path('tls/member.pem'))).not_to include(File.readlines(Puppet[:hostprivkey])[5])
+      expect(File.stat(path('tls/keyring.json')).mode & 0o777).to eq(0o600)
+    end
+
+    it 'keeps its keyring when the orchestrator has none, or an earlier one' do
+      install(steps[2])
+      expect([steps[2], nil, 'undecided', steps[0]].map { |keys| install(keys)['changed'] }).to all(be(false))
+      expect(install(steps[0].merge('origin' => 'b'))['keyring']).to include('origin' => 'b')
+      expect(install('puppet')).to include('keyring' => nil, 'changed' => true)
+    end
+
+    it 'names the server that still trusts a dropped authority' do
+      expect(steps.first(3).map { |keys| install(keys)['stale_invocation'] }).to eq([nil, nil, 'first'])
+    end
+
+    it 'confirms nothing while a starting server has the earlier files' do
+      status.sql = 'none'
+      expect(install(steps[0])).to include('loaded' => false, 'failed' => false)
+      status.sql = 'ok'
+      expect(install(steps[0])).to include('loaded' => true)
+    end
+  end
+
+  describe 'galera_client_certificate' do
+    let(:certificate) { OpenSSL::X509::Certificate.new(Certificates.files('db1')['certs/db1.pem']) }
+
+    def install
+      apply(:galera_client_certificate, certificate: Puppet[:hostcert], key: Puppet[:hostprivkey], names: ['db1'],
+                                        path: path('tls/clients.pem'))
+    end
+
+    def renew(**validity)
+      certificate.sign(Certificates.authority.last, OpenSSL::Digest.new('SHA256'))
+      Certificates.aged(certificate, Certificates.authority, **validity)
+                  .tap { |renewed| File.write(Puppet[:hostcert], renewed.to_pem) }.not_after.to_i
+    end
+
+    it 'takes a renewed certificate, and reports it only when the server has loaded it' do
+      expect(Array.new(2) { install['changed'] }).to eq([true, false])
+      expires = renew(left: 5, days: 8)
+      status.sql = 'none'
+      expect(install).to include('expires' => certificate.not_after.to_i)
+      status.sql = 'ok'
+      expect(install).to include('expires' => expires, 'renew_from' => be_within(1).of(expires - (2 * 86_400)))
+      expect(server).to have_received(:execute).with(/FLUSH LOCAL SSL/).twice
+    end
+
+    it 'takes a chain in any order, with comments, a byte-order mark and CRLF' do
+      text = "\uFEFF# Zertifikat f\u00FCr db1\n#{Certificates.authority.first}#{certificate}"
+      File.write(Puppet[:hostcert], text.gsub("\n", "\r\n"))
+      install
+      expect(File.read(path('tls/clients.pem'))).to end_with("#{certificate}#{Certificates.authority.first}")
+    end
+
+    {
+      /expired on/ => -> { renew(left: -1) },
+      /not valid before/ => -> { renew(left: 366) },
+      /not valid for db1/ => lambda {
+        certificate.subject = OpenSSL::X509::Name.new([%w[CN db2]])
+        renew(left: 9)
+      },
+      /lacks serverAuth/ => lambda {
+        certificate.add_extension(OpenSSL::X509::ExtensionFactory.new.create_extension('extendedKeyUsage', 'clientAuth'))
+        renew(left: 9)
+      },
+      /is not the key of/ => -> { File.write(Puppet[:hostprivkey], Certificates.authority.last.to_pem) },
+      /without a password/ => lambda {
+        File.write(Puppet[:hostprivkey], Certificates.authority.last.to_pem(OpenSSL::Cipher.new('aes256'), 'secret'))
+      },
+      /no certificate in PEM/ => -> { File.write(Puppet[:hostcert], '') },
+      /there is no file/ => -> { File.unlink(Puppet[:hostcert]) },
+      /remove --skip-ssl/ => -> { options.push("--ssl_cert=#{path('tls/clients.pem')}", '--skip-ssl') }
+    }.each do |refusal, damage|
+      it "keeps the last good copy, and says '#{refusal.source}'" do
+        good = install['expires']
+        instance_exec(&damage)
+        expect(install).to include('failed' => true, 'refusal' => refusal, 'expires' => good)
+      end
+    end
+  end
+end
