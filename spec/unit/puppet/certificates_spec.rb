@@ -41,7 +41,9 @@ RSpec.describe 'The types of certificates' do
     old, new = %w[old new].map { |text| sensitive.new(text) }
     steps = [{ 'current' => 'puppet', 'next' => old }, { 'current' => old, 'previous' => 'puppet' }, { 'current' => old },
              { 'current' => old, 'next' => new }, { 'current' => new, 'previous' => old }, { 'current' => new }]
-            .map.with_index(1) { |step, revision| step.merge('origin' => 'a', 'revision' => revision, 'version' => 1) }
+            .map.with_index(1) do |step, revision|
+      step.merge('origin' => 'a', 'revision' => revision, 'version' => 1)
+    end
 
     def install(keys, member = 'tls')
       apply(:galera_certificate, directory: path(member.to_s), **{ keys: keys }.compact)
@@ -123,7 +125,8 @@ RSpec.describe 'The types of certificates' do
         renew(left: 9)
       },
       /lacks serverAuth/ => lambda {
-        certificate.add_extension(OpenSSL::X509::ExtensionFactory.new.create_extension('extendedKeyUsage', 'clientAuth'))
+        certificate.add_extension(OpenSSL::X509::ExtensionFactory.new.create_extension('extendedKeyUsage',
+                                                                                       'clientAuth'))
         renew(left: 9)
       },
       /is not the key of/ => -> { File.write(Puppet[:hostprivkey], Certificates.authority.last.to_pem) },

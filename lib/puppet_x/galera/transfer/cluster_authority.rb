@@ -47,7 +47,7 @@ module PuppetX
       def sign(subject, key, extensions)
         certificate = OpenSSL::X509::Certificate.new
         certificate.version = 2
-        certificate.serial = SecureRandom.random_number(2**127) + 1
+        certificate.serial = SecureRandom.hex(16).to_i(16)
         certificate.subject = subject
         certificate.issuer = @name
         certificate.public_key = key

@@ -87,7 +87,8 @@ module PuppetX
       end
 
       def wanted
-        @wanted ||= { 'ca.pem' => [keyring.ca_pem, 0o644], 'member.pem' => [keyring.member_pem, @group ? 0o640 : 0o600] }
+        @wanted ||= { 'ca.pem' => [keyring.ca_pem, 0o644],
+                      'member.pem' => [keyring.member_pem, @group ? 0o640 : 0o600] }
       end
 
       def file(name, mode)

@@ -52,7 +52,7 @@ module PuppetX
         texts = read(@certificate).scan(PEM)
         raise Unfit, "#{@certificate} has no certificate in PEM format" if texts.empty?
 
-        texts.map { |text| OpenSSL::X509::Certificate.new(text) }
+        texts.map { |text| OpenSSL::X509::Certificate.new(text.to_s) }
       end
 
       def check_dates(own, now)
@@ -65,7 +65,7 @@ module PuppetX
         raise Unfit, "#{@certificate} is not valid for #{missing.join(', ')}" if missing.any?
 
         usage = own.extensions.find { |one| one.oid == 'extendedKeyUsage' }
-        return if usage.nil? || usage.value.include?(OpenSSL::ASN1::ObjectId.new('serverAuth').ln)
+        return if usage.nil? || usage.value.include?(OpenSSL::ASN1::ObjectId.new('serverAuth').ln.to_s)
 
         raise Unfit, "#{@certificate} is not for servers: its extended key usage lacks serverAuth"
       end
