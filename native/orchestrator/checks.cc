@@ -11,7 +11,8 @@ namespace {
 
 std::string string_or(const boost::json::object& object, std::string_view key, std::string_view otherwise) {
   const auto* value = object.if_contains(key);
-  return std::string(value != nullptr && value->is_string() ? std::string_view(value->get_string()) : otherwise);
+  if (value == nullptr || !value->is_string()) return std::string(otherwise);
+  return {value->get_string().data(), value->get_string().size()};
 }
 
 void drop_absent_causes(boost::json::object& overview) {

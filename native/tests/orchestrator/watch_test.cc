@@ -228,7 +228,7 @@ TEST_F(WatchTest, ThePlanJudgesGaugesButTheirChangeAloneIsNoNews) {
   EXPECT_TRUE(changed_by(10, 3));
   EXPECT_FALSE(changed_by(11, 4));
   EXPECT_EQ(overview(11).at("problems").at(0).at("detail"), "11 s");
-  EXPECT_EQ(overview(11).at("notices"), boost::json::parse(R"([{"member": "db1", "text": "a, steady: true", "next": null}])"));
+  EXPECT_EQ(overview(11).at("notices"), boost::json::parse(R"([{"member": "db1", "text": "a, steady: true", "next": null, "code": "other", "severity": "info"}])"));
 }
 
 TEST_F(WatchTest, AFunctionThatFailsIsToldAndStopsNothing) {
