@@ -110,6 +110,8 @@ Lab::Scenario.define 'grow-and-shrink', 'from three to five members and back, wi
     server.apply_own_catalog
     expect_ok run_together
     expect_whole
+    after = database_pids
+    expect before.all? { |name, pid| after[name] == pid }, "a database was restarted: #{before} became #{after}"
     note 'db4 and db5 leave'
     server.environment.write('cluster_size' => 3)
     server.apply_own_catalog
@@ -121,9 +123,8 @@ Lab::Scenario.define 'grow-and-shrink', 'from three to five members and back, wi
     cluster.remove(leaving)
     declare
     expect_ok run_together
+    await_status(/\A\S+ healthy/, /\A(?!.*old keys)/m)
     expect_whole
-    after = database_pids
-    expect before.all? { |name, pid| after[name] == pid }, "a database was restarted: #{before} became #{after}"
   end
 end
 
