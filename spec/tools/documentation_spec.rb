@@ -71,10 +71,10 @@ RSpec.describe 'the documentation' do
     end
 
     it 'have what clients notice of planned work' do
-      work = ['`puppet galera restart`', '`puppet galera restart --reboot`', 'a minor upgrade']
+      work = ['`puppet galera restart`', '`puppet galera switchover`']
       failed = ->(label) { row.call(performance, label).first.split.fetch(0) }
       expect(work.map(&failed)).to all(eq('0'))
-      expect(sentences[/in turn, (\d+) failed/, 1]).to eq failed.call('`systemctl restart')
+      expect(sentences[/in turn, (\d+) were/, 1]).to eq failed.call('`systemctl restart')
     end
 
     it 'have the cost of binary logs' do
