@@ -51,7 +51,7 @@ module Lab
   end
 
   Scenario.define 'transfer-port-closed', 'a state transfer fails in a loop: status and agent run name port 4444' do
-    formed_cluster
+    formed_cluster('member_parameters' => { 'wait' => 15 })
     await_end_of_work
     with_closed_transfer_port([member(1), member(2)]) do
       planned('rebuild', 'db3', '--discard', '--yes', '--timeout', '0')
