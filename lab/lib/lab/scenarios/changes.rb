@@ -100,7 +100,7 @@ Lab::Scenario.define 'rolling-upgrade', 'a newer package of the database server:
   end
 end
 
-Lab::Scenario.define 'grow-and-shrink', 'from three to five members and back, without a restart' do
+Lab::Scenario.define 'grow-and-shrink', 'from three to five members without a restart, and back with new keys' do
   manual_runs
   with_ledger do |ledger|
     ledger.wait_for_rows(10)
@@ -122,8 +122,8 @@ Lab::Scenario.define 'grow-and-shrink', 'from three to five members and back, wi
     expect_ok keep(cluster.run(leaving))
     cluster.remove(leaving)
     declare
-    expect_ok run_together
-    await_status(/\A\S+ healthy/, /\A(?!.*old keys)/m)
+    run_until_settled(rounds: 8)
+    await_keys(4)
     expect_whole
   end
 end
