@@ -120,7 +120,7 @@ module CheckCases
 
   KEYS = {
     'old_keys_trusted' => -> { member(1).report_keys },
-    'keys_unsupported' => -> { member(3).join(supports_keys: nil).then { member(3).report_state } },
+    'keys_unsupported' => -> { member(3).join(supports_keys: false).then { member(3).report_state } },
     'client_certificate_refused' => -> { member(3).announce(certificate: { refusal: 'it has another name' }) },
     'client_certificate_expiring' => -> { member(3).announce(certificate: { renew_from: 1, expires: 4_000_000_000 }) },
     'client_certificate_expired' => -> { member(3).announce(certificate: { renew_from: 1, expires: 2 }) }
