@@ -20,6 +20,7 @@ RSpec.describe 'guard-datadir' do
     ['Votes over u:9:', "   0000000000000000:   #{ayes}", "   c0ffee0000000001:   #{noes}", "Winner: #{winner}"]
   end
   tie = [*vote.call('1/2', '1/2', '0' * 16), '[ERROR] WSREP: Inconsistency detected: Inconsistent by consensus on u:9']
+  early = [*vote.call('2/4', '1/4', '0' * 16), tie.last]
   lost = [*vote.call('1/3', '2/3', 'c0ffee0000000001'), '[ERROR] Vote 0 (success) on u:9 is inconsistent with group.']
 
   let(:directory) { File.realpath(Dir.mktmpdir) }
@@ -68,6 +69,7 @@ RSpec.describe 'guard-datadir' do
     'a snapshot' => [{ 'galera-snapshot' => '' }, [], true, nil, 0],
     'a lost vote' => [served.merge(zero), lost, false, 'outvoted', 1],
     'a tied vote' => [served.merge(zero), tie, false, 'tied', 1],
+    'a vote that ended before all had voted' => [served.merge(zero), early, false, 'unclear', 1],
     'a tie after a vote that it won' => [served.merge(zero), lost.first(4) + tie, false, 'tied', 1],
     'a vote whose log is gone' => [served.merge(zero), [], false, 'unclear', 1],
     'a recorded tie, without grastate.dat' => [served.merge('galera-rejected' => "tied\n"), [], false, 'tied', 1],
@@ -129,6 +131,13 @@ RSpec.describe 'guard-datadir' do
 
     it 'keeps nothing after an incremental transfer, or if the donor had the same' do
       expect([join, join(tables)]).to eq([[], []])
+    end
+
+    it 'refuses the start while it cannot save them, with the reason' do
+      programs = %w[uname grep find sed sort tr du head tail cut sync rm mkdir touch]
+      FileUtils.ln_s(programs.map { |name| galera::Command.which(name) }, directory)
+      expect([guard('joining', env: { 'PATH' => directory }), @output]).to match([false, /tar: .*not found/])
+      expect([clearance.needed?, guard('joining')]).to eq([false, true])
     end
 
     it 'warns if they are too large, and leaves a certain full transfer to an agent run' do

@@ -54,6 +54,7 @@ module PuppetX
           raise Puppet::Error, "Name one of this member's kept copies: #{all.join(', ')}" unless found
 
           obstacle = Snapshot::ServerUnit.obstacle(found)
+          obstacle ||= 'is on a share that root cannot read' unless File.executable?(found)
           raise Puppet::Error, "#{found} #{obstacle}: move it, and leave a link in its place" if obstacle
 
           found

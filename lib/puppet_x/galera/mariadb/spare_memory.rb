@@ -8,7 +8,7 @@ module PuppetX
     # counts a pool only as far as it has been used.
     class SpareMemory
       # Before a command: the kernel kills it first if memory runs out.
-      EXPENDABLE = %w[choom --adjust=1000 --].freeze
+      EXPENDABLE = ['/bin/sh', '-c', 'echo 1000 > /proc/self/oom_score_adj && exec "$@"', 'sh'].freeze
       ADVICE = "if 'journalctl -k' shows a lack of memory, free some, or set a lower restore_memory in galera::backup"
       PROGRAMS = [*ServerProgram::NAMES, 'mariadb-backup'].freeze
       # As this module passes it to private servers and to `mariadb-backup --prepare`

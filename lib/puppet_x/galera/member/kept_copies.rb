@@ -6,6 +6,7 @@ require_relative '../system/disk'
 require_relative '../system/command'
 require_relative '../mariadb/datadir'
 require_relative '../system/durable'
+require_relative 'copy_place'
 require_relative 'external_files'
 
 module PuppetX
@@ -100,8 +101,9 @@ module PuppetX
 
       # du fails for a file that a running server removes meanwhile, and still prints the total.
       def check_room(files, clean: true)
-        account.remove_directory(unfinished) if clean
+        folder.remove(unfinished) if clean
         room = [Disk.room(place), 0].max
+        folder.check
         needed = Command.run('du', '--summarize', '--total', '--block-size=1', '--dereference-args', '--', *files,
                              timeout: COPY_TIMEOUT).out.lines.last.to_i
         return if needed <= room
@@ -113,12 +115,16 @@ module PuppetX
       end
 
       def create
-        account.make_directory(unfinished)
+        folder.make(unfinished)
         yield
       rescue SystemCallError, AdvisedError => e
         raise NotKept, e.message
       ensure
-        account.remove_directory(unfinished)
+        folder.remove(unfinished)
+      end
+
+      def folder
+        CopyPlace.new(place, account)
       end
 
       def account
@@ -134,8 +140,19 @@ module PuppetX
       def copy_entries
         roots, others = entries.partition { |path| File.lstat(path).then { |stat| stat.file? && stat.uid.zero? } }
         copy = %w[cp --no-dereference --preserve=all --reflink=auto --remove-destination]
-        account.pin(unfinished) { |target| run(*copy, '-t', target, '--', *roots) } if roots.any?
+        if !File.writable?(unfinished)
+          others += readable(roots)
+        elsif roots.any?
+          account.pin(unfinished) { |target| run(*copy, '-t', target, '--', *roots) }
+        end
         run(*as_owner, *copy, '--recursive', '-t', unfinished, '--', *others) if others.any?
+      end
+
+      # For a share that root cannot write to. What the server cannot read is not its data.
+      def readable(files)
+        open, closed = files.partition { |path| Command.run(*as_owner, 'test', '-r', path).ok? }
+        Puppet.notice("the copy in #{place} lacks #{closed.join(', ')}, which only root can read") if closed.any?
+        open
       end
 
       # A linked schema comes first, so that nothing is written through its link.
@@ -155,15 +172,15 @@ module PuppetX
       def publish(suffix)
         name = "#{prefix}#{Time.now.utc.strftime('%Y%m%dT%H%M%SZ')}#{suffix}"
         target = File.join(place, name)
-        Disk.sync(unfinished)
+        run(*as_owner, 'sync', '--file-system', unfinished, timeout: Disk::SYNC_TIMEOUT)
         File.symlink(target, File.join(parent, name)) unless File.identical?(place, parent)
-        File.rename(unfinished, target)
-        [place, parent].each { |folder| Durable.sync_directory(folder) }
+        folder.rename(unfinished, target)
+        Durable.sync_directory(parent)
         target
       end
 
-      def run(*command)
-        result = Command.run(*command, timeout: COPY_TIMEOUT)
+      def run(*command, timeout: COPY_TIMEOUT)
+        result = Command.run(*command, timeout: timeout)
         raise NotKept, result.complaint.lines.first.strip unless result.ok?
       end
     end

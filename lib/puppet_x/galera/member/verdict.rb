@@ -23,8 +23,8 @@ module PuppetX
           @server = server
         end
 
-        # For a server that is stopped or has left its cluster: 'outvoted' by a majority, 'tied', 'unclear' if no vote
-        # is known, or nil if the data was not rejected.
+        # For a server that is stopped or has left its cluster: 'outvoted' by a majority, 'tied', 'unclear' if the
+        # log shows neither, or nil if the data was not rejected.
         def find
           return unless @marks.suspect?
 
@@ -40,11 +40,18 @@ module PuppetX
 
         def from_log
           ballot = log.split(OUTVOTED, 2).first.to_s.split('Votes over ').grep(WINNER).last if log.match?(OUTVOTED)
-          winner = ballot.to_s.lines.filter_map { |line| VOTE.match(line) }
-                         .find { |vote| vote[1] == ballot.to_s[WINNER, 1] }
-          return 'unclear' unless winner
+          count(ballot.to_s)
+        end
 
-          winner[2].to_i * 2 > winner[3].to_i ? 'outvoted' : 'tied'
+        # Galera names the winner as soon as the missing votes cannot change it. They may still make a majority.
+        def count(ballot)
+          votes = ballot.lines.filter_map { |line| VOTE.match(line) }
+          winner = votes.find { |vote| vote[1] == ballot[WINNER, 1] } or return 'unclear'
+          voters = winner[3].to_i
+          return 'outvoted' if winner[2].to_i * 2 > voters
+
+          against = (votes - [winner]).sum { |vote| vote[2].to_i }
+          against * 2 >= voters ? 'tied' : 'unclear'
         end
 
         def log

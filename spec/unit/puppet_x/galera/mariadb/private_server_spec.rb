@@ -35,6 +35,11 @@ RSpec.describe PuppetX::Galera::Snapshot::PrivateServer do
       .to raise_error(/the shutdown .* made no progress/)
   end
 
+  it 'needs no choom, which Enterprise Linux 8 lacks' do
+    allow(PuppetX::Galera::Command).to receive(:environment).and_return('PATH' => directory)
+    expect(run_fake('exit') { |_, pid| File.read("/proc/#{pid}/oom_score_adj") }).to eq("1000\n")
+  end
+
   it 'is the first to be killed for lack of memory, and says so' do
     expect do
       run_fake('exit') do |_, pid|
