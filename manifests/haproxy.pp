@@ -51,6 +51,9 @@ define galera::haproxy (
   $unit    = "/etc/systemd/system/${service}.service"
   $helper  = "/usr/local/sbin/${service}-helper"
   $state   = "/var/lib/${service}"
+  $hook    = "/etc/needrestart/restart.d/${service}.service"
+  $selinux = $facts.dig('os', 'selinux', 'enabled') == true
+  $label   = if $selinux { 'haproxy_var_lib_t' }
   $proxy   = $trusted['certname'].lest || { 'proxy' }.regsubst(/[^\w.-]/, '_', 'G')
 
   exec { "reload systemd for ${service}":
@@ -70,7 +73,7 @@ define galera::haproxy (
       onlyif  => "test -x ${helper}",
       path    => ['/usr/bin', '/bin'],
     }
-    -> file { [$config, $unit, "${unit}.d/writer.conf", $helper, $state]:
+    -> file { [$config, $unit, "${unit}.d/writer.conf", $helper, $hook, $state]:
       ensure => absent,
       force  => true,
     }
@@ -82,6 +85,22 @@ define galera::haproxy (
       binds       => [$bind, $read_bind].filter |$address| { $address != undef },
       member_port => $member_port,
       health_port => $health_port,
+    }
+
+    if $selinux {
+      include galera::haproxy_selinux
+      Class['galera::haproxy_selinux'] -> Service["${service}.service"]
+    }
+
+    # A reload loads new libraries, too, and cuts no connection.
+    if $facts['galera_needrestart'] == true {
+      file { $hook:
+        ensure  => file,
+        owner   => 'root',
+        group   => 'root',
+        mode    => '0755',
+        content => "#!/bin/sh\n# This file is managed by Puppet (galera::haproxy).\nexec systemctl reload ${service}.service\n",
+      }
     }
 
     $template = epp('galera/haproxy.cfg.epp', {
@@ -109,10 +128,14 @@ define galera::haproxy (
         owner  => 'root',
         group  => 'root',
         mode   => '0644';
-      [$state, "${unit}.d"]:
+      "${unit}.d":
         ensure => directory;
+      $state:
+        ensure  => directory,
+        seltype => $label;
       "${state}/writer":
-        before => File[$config];
+        seltype => $label,
+        before  => File[$config];
       $helper:
         mode    => '0755',
         content => epp('galera/galera-haproxy-helper.epp', {
@@ -141,6 +164,7 @@ define galera::haproxy (
         content => epp('galera/galera-haproxy.service.epp', {
             'service' => $service,
             'config'  => $config,
+            'selinux' => $selinux,
             'binds'   => [$bind, $read_bind].filter |$address| { $address != undef },
         }),
         require => File[$config];

@@ -198,8 +198,22 @@ class galera::member (
   $service  = $host_parameters['service_name'].lest || { $galera::service_name }
   $prepared = [Galera::Host['member'], Class[$prerequisites]].flatten
 
-  $packages.each |$package| {
+  # The service saves tables that do not replicate with tar, which only Debian always has.
+  $tools = if $facts['os']['family'] in ['RedHat', 'Suse'] { ['tar'] } else { [] }
+
+  unique($packages + $tools).each |$package| {
     galera::shared_resource('package', $package, { 'ensure' => 'installed', 'require' => $prepared, 'before' => Service[$service] })
+  }
+
+  # The default stream has MariaDB 10.3. A stream that the site has enabled or disabled stays as it is.
+  if $facts['os']['family'] == 'RedHat' and $facts.dig('os', 'release', 'major') == '8' and $packages[0] =~ /\Amariadb-server/ {
+    exec { 'select a MariaDB with Galera 4':
+      command => 'dnf --assumeyes module enable mariadb:10.11',
+      unless  => ['rpm --quiet --query mariadb-server', 'grep -Eqs "^state *= *(en|dis)abled" /etc/dnf/modules.d/mariadb.module'],
+      path    => ['/usr/bin', '/bin'],
+      require => Class[$prerequisites],
+      before  => Package[$packages[0]],
+    }
   }
 
   # Stopped until the plan starts it.

@@ -78,6 +78,11 @@ AutoReqProv: no
 %description -n socat
 socat as Debian has built it.
 
+%package -n tar
+Summary: tar (imitation)
+%description -n tar
+Empty: Debian always has tar.
+
 %install
 mkdir -p %{buildroot}/usr/{bin,sbin,libexec,lib} %{buildroot}%{lib64}/{galera,mariadb} %{buildroot}/usr/share \
   %{buildroot}/etc/{sysconfig,my.cnf.d} %{buildroot}/var/{lib/mysql,log/mariadb} %{buildroot}/run/mariadb %{buildroot}/usr/lib/x86_64-linux-gnu
@@ -175,6 +180,8 @@ if [ "$1" -ge 1 ]; then systemctl try-restart mariadb.service >/dev/null 2>&1 ||
 
 %files -n rsync
 /usr/bin/rsync
+
+%files -n tar
 
 %files -n socat
 /usr/bin/socat

@@ -97,6 +97,19 @@ RSpec.describe 'galera::member' do
     end
   end
 
+  context 'when on Enterprise Linux 8' do
+    let(:facts) { { 'os' => { 'name' => 'Rocky', 'family' => 'RedHat', 'release' => { 'major' => '8' } } } }
+
+    it 'installs tar' do
+      is_expected.to contain_package('tar').that_comes_before('Service[mariadb]')
+    end
+
+    it 'does not install the default MariaDB 10.3' do
+      is_expected.to compile.with_all_deps
+      is_expected.to contain_exec('select a MariaDB with Galera 4').that_comes_before('Package[mariadb-server-galera]')
+    end
+  end
+
   # What a system of this family calls things.
   { 'Debian' => %w[mariadb-server /etc/mysql/mariadb.conf.d/80-galera.cnf],
     'RedHat' => %w[mariadb-server-galera /etc/my.cnf.d/zz-galera.cnf],

@@ -23,6 +23,28 @@ RSpec.describe 'galera::haproxy' do
     expect(subject).to contain_service('galera-haproxy-cluster_1.service').with(ensure: 'running')
   end
 
+  context 'with SELinux' do
+    let(:facts) { { 'os' => { 'name' => 'Rocky', 'family' => 'RedHat', 'selinux' => { 'enabled' => true } } } }
+
+    it 'lets HAProxy enter its domain, and use its ports and its state there' do
+      expect(subject).to compile.with_all_deps
+      expect(subject).to contain_file('/etc/systemd/system/galera-haproxy-cluster_1.service')
+        .without_content(/NoNewPrivileges/)
+      expect(subject).to contain_file('/var/lib/galera-haproxy-cluster_1/writer').with_seltype('haproxy_var_lib_t')
+      expect(subject).to contain_class('galera::haproxy_selinux')
+        .that_comes_before('Service[galera-haproxy-cluster_1.service]')
+    end
+  end
+
+  context 'with needrestart' do
+    let(:facts) { { 'galera_needrestart' => true } }
+
+    it 'is reloaded instead of restarted' do
+      expect(subject).to contain_file('/etc/needrestart/restart.d/galera-haproxy-cluster_1.service')
+        .with(mode: '0755', content: /systemctl reload galera-haproxy-cluster_1/)
+    end
+  end
+
   context 'with all addresses as HAProxy spells them' do
     let(:params) { { bind: '*:3306', read_bind: ':3307' } }
 

@@ -19,7 +19,8 @@ module PuppetX
       def check
         return if File.executable?(@path) && (open_to_account? || File.writable?(@path))
 
-        raise AdvisedError.new("cannot use #{@path}", "mount it writable, and give it to #{@account.user} with mode 0755")
+        raise AdvisedError.new("cannot use #{@path}",
+                               "mount it writable, and give it to #{@account.user} with mode 0755")
       end
 
       def make(copy)
