@@ -47,7 +47,7 @@ class galera (
   # In the catalog itself: a run with a cached catalog must not fail because the server is down.
   $programs = [
     'guard-datadir', 'guard-events', 'start-mariadbd', 'fit-datadir', 'mark-datadir', 'find-mariadbd', 'openssl-for-sst',
-    'order-donors',
+    'order-donors', 'fit-memory',
   ]
   $programs.each |$program| {
     file { "${libexec_directory}/${program}":
@@ -185,4 +185,5 @@ class galera (
 
   # Not contained: a member does without it, and what requires this class does not wait for it.
   include galera::watcher
+  include galera::needrestart
 }

@@ -9,7 +9,7 @@ type Galera::Acceptable_check = Enum[
   'member_withdrawn', 'mixed_releases', 'no_backup', 'no_health_port_available', 'no_member_proven', 'no_watcher',
   'no_writer', 'ports', 'primary_keys', 'proxy_fallback', 'proxy_silent', 'proxy_without_writer', 'queries_rejected',
   'rehearsal_error', 'rehearsal_failed', 'rehearsal_overdue', 'replication_off', 'repository_beside_data',
-  'restore_running', 'rolling_restart', 'room', 'settings_reverted', 'several_writers', 'standby', 'stop_delayed',
+  'restore_running', 'rolling_restart', 'room', 'settings_reverted', 'several_writers', 'sizes', 'standby', 'stop_delayed',
   'unreplicated_tables', 'upgrade', 'upgrade_unfinished', 'weak_durability', 'weight', 'writer_unreachable',
   'writes_stalled', 'zero_state_uuid',
 ]

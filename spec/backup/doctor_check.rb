@@ -34,7 +34,16 @@ RSpec.describe 'the doctor on a member' do
 
   after(:all) { @server.stop }
 
-  before { @server.sql('CREATE OR REPLACE DATABASE app') }
+  before do
+    @server.sql('CREATE OR REPLACE DATABASE app')
+    machine_with(memory: 1 << 30, cores: 2)
+  end
+
+  def machine_with(**sizes)
+    capacity = PuppetX::Galera::Tuning::Capacity
+    allow(capacity).to receive(:new)
+      .and_return(instance_double(capacity, available_memory: 1 << 40, room: 1 << 40, **sizes))
+  end
 
   def result(context = {})
     request = { 'service' => 'mariadb', 'options' => '{}',
@@ -57,6 +66,12 @@ RSpec.describe 'the doctor on a member' do
     expect { expect(findings).to eq([]) }.not_to(change { @server.sql("SHOW STATUS LIKE 'wsrep_last_committed'") })
     expect(result['facts']).to include('gcache.size' => '32M', 'wsrep_cluster_size' => '1', 'version' => /MariaDB/)
     expect(JSON.generate(result)).not_to include('planted')
+  end
+
+  it 'proposes sizes for a larger machine, except the gcache that the user has set' do
+    machine_with(memory: 8 << 30, cores: 4)
+    fix = 'set innodb_buffer_pool_size = 3584M, innodb_log_file_size = 1792M, wsrep_slave_threads = 4 ('
+    expect(result['findings']).to match([include('check' => 'sizes', 'next' => start_with(fix))])
   end
 
   it 'names the tables that do not replicate or lack a key' do

@@ -3,6 +3,8 @@
 require 'fileutils'
 require 'json'
 
+require_relative 'small_memory'
+
 module Lab
   # The machines of the lab as a whole: what the commands of lab/lab do.
   class Cluster
@@ -167,6 +169,7 @@ module Lab
       machine.create(platform, root,
                      "#{platform.confdir}/puppet.conf" => format(MEMBER_CONF, certname: machine.certname),
                      "#{File.dirname(platform.confdir)}/facter/facter.conf" => FACTER_CONF,
+                     SmallMemory.option_file(platform) => SmallMemory::OPTIONS,
                      '/etc/apt/apt.conf.d/lab-sync' => APT_CONF,
                      '/etc/systemd/journald.conf.d/lab.conf' => JOURNAL_CONF)
       slow_things(machine).each { |kept, path| copy(kept, path) if File.directory?(kept) }

@@ -14,6 +14,11 @@ module Lab
     NO_LOG_FLUSH = 2
     RELEASE_SECONDS = 5
 
+    class << self
+      # The size of new disks, if not the usual one
+      attr_accessor :bytes
+    end
+
     # `dir`: the machine's directory.
     def initialize(dir)
       @dir = dir
@@ -26,7 +31,7 @@ module Lab
 
     def create(tree)
       File.write(path('lowerdir'), tree)
-      File.open(image, 'w') { |file| file.truncate(BYTES) }
+      File.open(image, 'w') { |file| file.truncate(self.class.bytes || BYTES) }
       Shell.run('mkfs.ext4', '-qF', '-m0', '-J', 'size=32', '-E', 'nodiscard,assume_storage_prezeroed=1', image)
       mount
     end

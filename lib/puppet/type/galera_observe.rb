@@ -66,6 +66,8 @@ Puppet::Type.newtype(:galera_observe) do
     | `stunnel` | whether the program `stunnel` is installed, which rsync needs for encryption |
     | `own_max_connect_errors` | whether an option file or an argument of the server sets a lower `max_connect_errors` than the module |
     | `own_sync_binlog` | whether an option file or an argument of the server sets `sync_binlog` to a value other than 1 |
+    | `restart_requested` | whether needrestart has asked for a restart since the server was started |
+    | `sizes` | the settings that this member chose for its machine when it was new, except those of earlier option files |
     | `error_log` | the error log of the server, or undef if it writes to the journal |
     | `boot_id` | of the running kernel |
     | `run` | a random id of this agent run |

@@ -75,6 +75,39 @@ RSpec.describe 'start-mariadbd' do
     expect(err).to include('has stopped this member meanwhile')
   end
 
+  describe 'the sizes of a new member' do
+    def start_with(files)
+      usual = { 'sizes' => "innodb_buffer_pool_size=3584M\ngcache.size=512M", 'proc/meminfo' => 'MemTotal: 8300000 kB',
+                'proc/self/cgroup' => "4:memory:/a\n0::/a/b", 'defaults' => '--loose_innodb_buffer_pool_size=3584M' }
+      usual.merge(files).each do |name, text|
+        FileUtils.mkdir_p(File.dirname(path(name)))
+        File.write(path(name), "#{text}\n", mode: 'a')
+      end
+      start(env: { 'GALERA_ROOT' => @directory })
+    end
+
+    { { 'sys/fs/cgroup/a/b/memory.max' => 'max' } => nil,
+      { 'proc/meminfo' => 'MemTotal: 4000000 kB' } => '1408',
+      { 'sys/fs/cgroup/a/memory.high' => 2 << 30 } => '512',
+      { 'sys/fs/cgroup/memory.max' => 1 << 29 } => '128',
+      { 'sys/fs/cgroup/memory/a/memory.limit_in_bytes' => 2 << 30 } => '512',
+      { 'sys/fs/cgroup/memory.max' => 1 << 29,
+        'defaults' => '--loose_innodb_buffer_pool_size=3584M --innodb-buffer-pool-size=3584M' } => nil }
+      .each do |files, pool|
+      it "#{pool ? 'shrink' : 'stay'} with #{files}" do
+        out, err, status = start_with(files)
+        expect([out[/pool-size=(\d+)M/, 1], err[/pool has (\d+) MB/, 1], status.success?]).to eq([pool, pool, true])
+      end
+    end
+
+    { 'a=b' => 'gcache.size=512M;a=b', 'gcache.size = 1M' => nil, 'gcache.dir=/small' => nil }.each do |own, passed|
+      it "#{passed ? 'include' : 'leave out'} the gcache beside #{own}" do
+        out, = start_with('help' => "wsrep-provider-options  #{own}", 'gvwstate.dat' => '')
+        expect(out).to eq("mariadbd --wsrep_start_position=U:7#{" --wsrep-provider-options=#{passed}" if passed}\n")
+      end
+    end
+  end
+
   describe "Galera's timers" do
     let(:timers) { '--wsrep-provider-options=evs.join_retrans_period=PT0.1S;evs.inactive_check_period=PT0.1S' }
 

@@ -21,13 +21,14 @@ RSpec.describe 'the settings of a user in the configuration file' do
       public Optional[String] $library_here = undef
       public Optional[Boolean] $stunnel = undef
       public Optional[Boolean] $own_sync_binlog = undef
+      public Hash[String, String] $sizes = {}
       public Boolean $sets_datadir = false
       output Any answers
 
       action answer {
         _ <- start
         $the_replication = $how
-        $here = { config_file => $file_here, wsrep_provider => $library_here, stunnel => $stunnel,
+        $here = { config_file => $file_here, wsrep_provider => $library_here, stunnel => $stunnel, sizes => $sizes,
                   own_sync_binlog => $own_sync_binlog, sets_datadir => $sets_datadir, datadir => '/data' }
         true -> ready
       }
@@ -139,6 +140,14 @@ RSpec.describe 'the settings of a user in the configuration file' do
     values = made.map { |one| read(one[:resource]['content'], 'galera').to_h['sync_binlog'] }
     expect(values).to eq(['1', nil, '0', '1'])
     expect(made.first[:restart]).not_to include('sync_binlog')
+  end
+
+  it "has the machine's sizes unless the user sets others, without a restart" do
+    own = { 'galera' => { 'wsrep_slave_threads' => 1 } }
+    made = plan(own, sizes: { 'wsrep_slave_threads' => '4' })
+    expect(read(made[:resource]['content'], 'galera').select { |name, _| name[/threads|node_name/] })
+      .to match([['wsrep_node_name', String], %w[loose_wsrep_slave_threads 4], %w[wsrep_slave_threads 1]])
+    expect(made[:restart]).to eq(plan(own)[:restart])
   end
 
   it 'is read to the letter, whatever is in it' do

@@ -21,6 +21,16 @@ RSpec.describe 'The type galera_observe' do
     expect(found).to eq([true, false])
   end
 
+  it "reports needrestart's request until the server has been restarted" do
+    FileUtils.mkdir_p(state.run_path)
+    File.write("#{state.run_path}/restart-request", "first\n")
+    found = ['first', 'second', nil].map do |id|
+      allow(unit).to receive(:look).and_return(look('active', running: true).tap { |one| one.invocation = id })
+      resource(:galera_observe).plan_data['restart_requested']
+    end
+    expect(found).to eq([true, false, false])
+  end
+
   it 'only looks unless it is told to hold' do
     status = apply(resource(:galera_observe))
     expect([status.changed, status.failed]).to eq([false, false])

@@ -10,6 +10,8 @@ require_relative '../../../puppet_x/galera/member/peer_probe'
 require_relative '../../../puppet_x/galera/member/places'
 require_relative '../../../puppet_x/galera/system/reach'
 require_relative '../../../puppet_x/galera/restore/swap'
+require_relative '../../../puppet_x/galera/tuning/capacity'
+require_relative '../../../puppet_x/galera/tuning/chosen_sizes'
 require_relative '../../../puppet_x/galera/tuning/running_settings'
 require_relative '../../../puppet_x/galera/member/start_watch'
 require_relative '../../../puppet_x/plan/run_id'
@@ -29,7 +31,8 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
                'unreachable' => unreachable(seen),
                'datadir' => datadir.path, 'error_log' => server.error_log, 'emergency' => emergency,
                **defaults.to_h { |name, default| ["own_#{name}", default.set_by_user?] },
-               'stunnel' => !PuppetX::Galera::Command.which('stunnel').nil?, **duties(seen), **places)
+               'stunnel' => !PuppetX::Galera::Command.which('stunnel').nil?, **duties(seen), **places,
+               'sizes' => sizes(seen), 'restart_requested' => state.restart_requested?(seen['invocation']))
   end
 
   # Held means both: nothing runs, and nothing may start. What is Primary is not to be held, nor what may be.
@@ -83,6 +86,22 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
 
   def defaults
     PuppetX::Galera::ServerDefault::ALL.to_h { |name, _| [name, PuppetX::Galera::ServerDefault.new(server, name)] }
+  end
+
+  def sizes(seen)
+    chosen = PuppetX::Galera::Tuning::ChosenSizes.new(state.path, server)
+    if unused?(seen) && !resource.noop?
+      chosen.choose(PuppetX::Galera::Tuning::Capacity.new(resource[:service], datadir.path))
+    end
+    chosen.for_option_file
+  end
+
+  # Whether the server was never configured for a cluster, and has no data but a snapshot
+  def unused?(seen)
+    return false if !seen['installed'] || seen['state_uuid'] || (seen['user_data'] && !seen['snapshot'])
+
+    file = places['config_file']
+    file && !File.exist?(file)
   end
 
   def files

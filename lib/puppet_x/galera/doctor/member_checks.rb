@@ -4,8 +4,10 @@ require_relative '../mariadb/server'
 require_relative '../member/kept_copies'
 require_relative '../member/peer_probe'
 require_relative '../system/reach'
+require_relative '../tuning/capacity'
 require_relative '../upgrade/upgrade_check'
 require_relative 'facts'
+require_relative 'size_check'
 require_relative 'table_list'
 require_relative 'tables'
 
@@ -14,7 +16,7 @@ module PuppetX
     module Doctor
       # The doctor's job on a member: what its watcher cannot see. Each check returns pairs of a problem and its fix.
       class MemberChecks
-        CHECKS = %w[ports weight engines primary_keys room upgrade].freeze
+        CHECKS = %w[ports weight engines primary_keys room sizes upgrade].freeze
         # The watcher drops a status file of more than 16 KiB.
         MAX_BYTES = 600
         MAX_LIST_BYTES = 3000
@@ -97,6 +99,11 @@ module PuppetX
         rescue KeptCopies::NotKept => e
           [["cannot keep a copy of its data, and would wait before that is replaced: #{e.message}",
             "make room, or set 'kept_copies_directory' (docs/kept-data.md#room)"]]
+        end
+
+        def sizes
+          SizeCheck.new(Facts.of(@server), Tuning::ChosenSizes.new(ServerCommand::MEMBER_STATE, @server),
+                        Tuning::Capacity.new(@server.command.service, @server.datadir)).problems
         end
 
         def upgrade

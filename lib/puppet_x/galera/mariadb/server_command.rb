@@ -25,6 +25,8 @@ module PuppetX
       # Only a token of a grant starts a new cluster, and the position is another one at each start.
       OF_ONE_START = /\A_WSREP_/.freeze
 
+      attr_reader :service
+
       def initialize(service)
         @service = service.delete_suffix('.service')
       end

@@ -26,6 +26,7 @@ module PuppetX
     #   checked-settings  JSON: the settings with which mariadbd was last found fit to start
     #   installed-version JSON: the version of mariadbd, and how to recognise its file
     #   new-history       JSON: the state UUID in the data directory was given up, for a grant that makes a new one
+    #   sizes             the settings that suited the machine when the member was new (Tuning::ChosenSizes)
     #   rebuilt           JSON: the id of the last rebuild for which the data was cleared
     #
     # and, until the next boot, in the run directory:
@@ -33,6 +34,7 @@ module PuppetX
     #   boot_id           the boot in which the token was written
     #   position          the position that was recovered last, and how InnoDB's log was then; start-mariadbd uses it
     #   recovery.log      the output of that recovery (Detached)
+    #   restart-request   the invocation of the unit that needrestart wanted to restart (files/request-restart)
     #   start-progress    the counters of a starting server at the last check (StartProgress)
     #
     # All changes are durable when the method returns. No method decides anything: callers were told what to do.
@@ -58,6 +60,11 @@ module PuppetX
       # An interrupted agent run may have left one running, and it writes to the data.
       def await_recovery
         recovery.wait(Datadir::RECOVERY_STALL)
+      end
+
+      def restart_requested?(invocation)
+        file = File.join(run_path, 'restart-request')
+        File.exist?(file) && File.read(file).split.include?(invocation)
       end
 
       def held?

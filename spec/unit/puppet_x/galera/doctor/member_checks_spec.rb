@@ -12,7 +12,8 @@ RSpec.describe PuppetX::Galera::Doctor::MemberChecks do
   def result(**fields)
     status = PuppetX::Galera::Server::Status.new(cluster_status: 'Primary', local_state: 'Synced', cluster_size: 3,
                                                  weight: 1, cluster_weight: 3, version: '10.11.9', **fields)
-    fake = instance_double(PuppetX::Galera::Server, status: status, options: [], datadir: '/none', execute: '')
+    fake = instance_double(PuppetX::Galera::Server, status: status, options: [], datadir: '/none', execute: '',
+                                                    command: PuppetX::Galera::ServerCommand.new('mariadb'))
     described_class.new(fake, { 'peers' => [] }).call
   end
 

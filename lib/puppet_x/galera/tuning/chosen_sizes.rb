@@ -1,0 +1,57 @@
+# frozen_string_literal: true
+
+require_relative '../mariadb/option'
+require_relative '../system/durable'
+require_relative 'sizes'
+
+module PuppetX
+  module Galera
+    module Tuning
+      # The Sizes that a member chose when it was new. They are recorded once, so that they do not follow free memory
+      # or disk space. The plan writes the server's into its option file, and start-mariadbd passes that of the gcache.
+      class ChosenSizes
+        # In the plan's option file, the sizes come after this setting.
+        LANDMARK = '--wsrep_node_name='
+        # The shortest abbreviations that mariadbd accepts
+        SHORTEST = { Sizes::POOL => 'innodb_buffer_pool_s', Sizes::REDO_LOG => 'innodb_log_file_s',
+                     Sizes::APPLIERS => 'wsrep_slave_t' }.freeze
+
+        # +directory+: the member's state directory.
+        def initialize(directory, server)
+          @file = File.join(directory, 'sizes')
+          @server = server
+        end
+
+        def choose(capacity)
+          return if File.exist?(@file)
+
+          Durable.write(@file, Sizes.for(capacity).map { |name, value| "#{name}=#{value}\n" }.join)
+        end
+
+        # For the plan's option file, which must not override a file that the server reads before it.
+        def for_option_file
+          options = @server.options
+          earlier = options.first(options.rindex { |option| option.start_with?(LANDMARK) } || options.size)
+          recorded.slice(*SHORTEST.keys).reject { |name, _| set_by_user?(name, earlier) }
+        end
+
+        # The prefix `loose_` distinguishes the plan's line from a user's with the same value.
+        def set_by_user?(name, options = @server.options)
+          return options.any?(/gcache\.(size|dir|name) *=/) if name == Sizes::GCACHE
+
+          (options - ["--loose_#{name}=#{recorded[name]}"]).any? do |option|
+            given = Option.new(option).name
+            given.start_with?(SHORTEST.fetch(name)) && name.start_with?(given)
+          end
+        end
+
+        private
+
+        def recorded
+          lines = File.exist?(@file) ? File.readlines(@file, chomp: true) : []
+          lines.grep(/\A[\w.]+=\d+M?\z/).to_h { |line| [line.sub(/=.*/, ''), line.sub(/.*=/, '')] }
+        end
+      end
+    end
+  end
+end

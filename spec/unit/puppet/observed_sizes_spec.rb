@@ -1,0 +1,46 @@
+# frozen_string_literal: true
+
+require_relative '../../support/acts'
+
+RSpec.describe 'The sizes that galera_observe reports' do
+  include_context 'with acts'
+
+  let(:seen) { { 'installed' => true, 'user_data' => true, 'snapshot' => 'digest' } }
+  let(:chosen) { { 'innodb_buffer_pool_size' => '512M' } }
+
+  before do
+    state.prepare
+    allow(PuppetX::Galera::Observation).to receive(:new).and_return(seen)
+    allow(PuppetX::Galera::Tuning::Sizes).to receive(:for).and_return(chosen.merge('gcache.size' => '256M'), {})
+  end
+
+  def sizes(**more)
+    resource(:galera_observe, config_file: "#{directory}/galera.cnf", **more).plan_data['sizes']
+  end
+
+  it 'are chosen once, and not in a noop run' do
+    expect([sizes(noop: true), sizes, sizes]).to eq([{}, chosen, chosen])
+  end
+
+  [{ 'state_uuid' => 'U' }, { 'snapshot' => nil }, { 'installed' => false }].each do |difference|
+    it "are not chosen with #{difference}" do
+      seen.merge!(difference)
+      expect(sizes).to eq({})
+    end
+  end
+
+  it 'are not chosen for a member whose data directory was emptied' do
+    FileUtils.touch("#{directory}/galera.cnf")
+    expect(sizes).to eq({})
+  end
+
+  ours = %w[--wsrep_node_name=db1 --loose_innodb_buffer_pool_size=512M]
+  { ['--innodb_buffer_pool_size=512M', *ours] => false, ['--Loose-innodb-buffer-pool-si=1G'] => false,
+    ['--innodb_buffer_pool_size_max=4G', *ours] => true, [*ours, '--innodb_buffer_pool_size=1G'] => true,
+    [*ours, '--wsrep_node_name=own'] => true }.each do |options, stays|
+    it "#{stays ? 'stay' : 'give way'} with #{options.join(' ')}" do
+      allow(server).to receive(:options).and_return(options)
+      expect(sizes).to eq(stays ? chosen : {})
+    end
+  end
+end
