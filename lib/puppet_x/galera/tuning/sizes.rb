@@ -13,7 +13,8 @@ module PuppetX
         RESERVED_MEMORY = 1 << 30
         # Older servers round a pool up to this. No default of MariaDB or Galera is larger.
         STEP = 128 << 20
-        # A start after a crash reads both files.
+        # After a crash Galera scans all of its cache, which takes seconds for each GB.
+        LARGEST_GCACHE = 1 << 30
         LARGEST_FILE = 2 << 30
         ROOM_PER_FILE = 50
         MOST_APPLIERS = 8
@@ -25,7 +26,8 @@ module PuppetX
           file = [capacity.room / ROOM_PER_FILE, LARGEST_FILE].min.to_i
           appliers = [capacity.cores, MOST_APPLIERS].min.to_i
           { POOL => megabytes(pool), REDO_LOG => megabytes([pool / 2, file].min.to_i),
-            GCACHE => megabytes([pool, file].min.to_i), APPLIERS => (appliers.to_s if appliers > 1) }.compact
+            GCACHE => megabytes([pool, file, LARGEST_GCACHE].min.to_i),
+            APPLIERS => (appliers.to_s if appliers > 1) }.compact
         end
 
         def self.megabytes(bytes)

@@ -17,14 +17,14 @@ RSpec.describe PuppetX::Galera::Tuning::Sizes do
 
   # How the machine differs from a large one, in GiB; pool, redo log, gcache and appliers
   {
-    {} => %w[32256M 2048M 2048M 8],
+    {} => %w[32256M 2048M 1024M 8],
     { memory: 1, cores: 1 } => [nil, nil, nil, nil],
     { memory: 2, cores: 2 } => %w[512M 256M 512M 2],
-    { available: 3 } => %w[1536M 768M 1536M 8],
+    { available: 3 } => %w[1536M 768M 1024M 8],
     { room: 20 } => %w[32256M 384M 384M 8],
     { room: -1 } => ['32256M', nil, nil, '8'],
     { cgroup: { 'memory.max' => 2 << 30, 'cpu.max' => '250000 100000' } } => %w[512M 256M 512M 3],
-    { cgroup: { 'memory.max' => 'max', 'cpu.max' => 'max 100000' } } => %w[32256M 2048M 2048M 8],
+    { cgroup: { 'memory.max' => 'max', 'cpu.max' => 'max 100000' } } => %w[32256M 2048M 1024M 8],
     { cgroup: { 'memory/memory.limit_in_bytes' => 2 << 30, 'cpu/cpu.cfs_quota_us' => -1,
                 'cpu/cpu.cfs_period_us' => 100_000 } } => %w[512M 256M 512M 8],
     { 'db.service' => "MemoryMax=infinity\nCPUQuotaPerSecUSec=1.500000s\nSlice=a.slice\n",
