@@ -47,7 +47,7 @@ class galera (
   # In the catalog itself: a run with a cached catalog must not fail because the server is down.
   $programs = [
     'guard-datadir', 'guard-events', 'start-mariadbd', 'fit-datadir', 'mark-datadir', 'find-mariadbd', 'openssl-for-sst',
-    'order-donors',
+    'order-donors', 'root-sql', 'guard-replica', 'record-version', 'before-debian-start',
   ]
   $programs.each |$program| {
     file { "${libexec_directory}/${program}":
@@ -166,6 +166,8 @@ class galera (
         'mariadbd'        => $own_mariadbd,
         'shell'           => $shell,
         'suse'            => $facts.dig('os', 'family') == 'Suse',
+        'debian'          => $facts.dig('os', 'family') == 'Debian',
+        'libexec'         => $libexec_directory,
     }),
     require => File["${dropin_directory}/zz-galera.conf"],
   }

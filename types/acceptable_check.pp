@@ -1,5 +1,6 @@
 # @summary The code of a check that a site can accept (docs/checks.md)
 type Galera::Acceptable_check = Enum[
+  'accounts_differ', 'replica_stopped',
   'agent_disabled', 'agent_noop', 'agent_runs_off', 'all_proxies_silent', 'all_read_only', 'arbitrator_detached',
   'archive_behind', 'archive_files_lost', 'archive_gap', 'archiver_failed', 'backup_failed', 'backup_not_verified',
   'backup_overdue', 'backup_untested', 'change_pending', 'client_port_unreachable', 'clients_refused',

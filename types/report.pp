@@ -17,6 +17,7 @@
 # `has_own_rows`: whether the others may lack some of its rows. `needs_transfer`, `forced`, `restored`, `zero_seqno`,
 # `components`, `kept_copies`, `verdict`, `rebuilt`, `release`, `needs_upgrade`, `restore`: see `galera_observe`.
 # `unkept`: why its data could not be kept aside at the last attempt to replace it, and for which `Galera::Rebuild`.
+# `sst_methods`: the `wsrep_sst_method` of its `running` server, and the one for its `next` start.
 # `order`: the id of the `Galera::Order` that it has done.
 # `unreachable`: the members, by certname, that it could not reach lately, while its server waits to merge with them.
 type Galera::Report = Struct[{
@@ -61,6 +62,7 @@ type Galera::Report = Struct[{
   Optional[unkept]           => Optional[Struct[{ cause => String, rebuild => Optional[String] }]],
   Optional[release]          => Optional[String],
   Optional[needs_upgrade]    => Optional[Boolean],
+  Optional[sst_methods]      => Optional[Struct[{ running => String, next => String }]],
   Optional[order]            => Optional[String],
   Optional[restore]          => Optional[Galera::Job_state],
 }]

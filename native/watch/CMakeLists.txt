@@ -1,5 +1,5 @@
 plan_apart(log.cc pacing.cc)
-plan_apart(client_probe.cc prober.cc scheduled_events.cc)
+plan_apart(client_probe.cc prober.cc scheduled_events.cc account_meter.cc)
 plan_apart(work_meter.cc)
 plan_apart(elector.cc writer_table.cc election.cc proxies.cc writer_sessions.cc writer_term.cc)
 
@@ -18,7 +18,7 @@ plan_layer(watch
   SOURCES availability.cc board.cc call.cc card.cc check_log.cc component_recorder.cc components.cc database.cc
           disk_space.cc gcache_meter.cc health_server.cc log.cc observer.cc pacing.cc puppet_agent.cc replication_meter.cc
           run_conditions.cc seen.cc server_socket.cc server_state.cc service.cc status_files.cc systemd.cc teller.cc watcher.cc
-          client_probe.cc accounts.cc prober.cc scheduled_events.cc session.cc stall_meter.cc
+          client_probe.cc accounts.cc prober.cc scheduled_events.cc session.cc stall_meter.cc account_meter.cc
           long_work.cc work_meter.cc work_monitor.cc election.cc elector.cc writer_table.cc
           binlog_filters.cc client_sockets.cc ip_address.cc lock_plugin.cc proxies.cc writer_sessions.cc writer_term.cc
   DEPENDS protocol transport base

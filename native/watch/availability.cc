@@ -71,6 +71,7 @@ Fitness writer_fitness(Seen seen, AvailabilityRules rules, bool sends_clients_aw
   const bool stuck = seen.writes_stalled && (donor || seen.full_disk);
   if (!serves || stuck || seen.answer.settings["wsrep_on"] == "OFF") return Fitness::unfit;
   if (sends_clients_away) return Fitness::leaving;
+  if (seen.probed.accounts_lost) return Fitness::reserve;
   if (donor && !rules.when_donor && !is_brief_donor(seen)) return Fitness::reserve;
   return full || seen.full_disk || donor ? Fitness::busy : Fitness::fit;
 }

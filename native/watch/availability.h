@@ -36,7 +36,7 @@ struct Availability {
 enum class Fitness : std::uint8_t {
   unfit,
   leaving,   // it works, but is drained or disabled
-  reserve,   // it is a donor or desynced, and better than no writer
+  reserve,   // it is a donor or desynced, or has lost its accounts, and is better than no writer
   busy,      // that is brief or allowed, or it is short of connections or disk space: it keeps the clients that it has
   fit,
   unknown,   // the watcher cannot check it

@@ -44,6 +44,8 @@ json::object write_seen(const Seen& seen) {
     all["client_cause"] = seen.probed.client.cause;
     all["client_reason"] = seen.probed.client.reason;
   }
+  if (seen.probed.accounts_lost) all["accounts_lost"] = true;
+  if (seen.probed.replica) all["replica"] = true;
   if (seen.writes_stalled) all["writes_stalled"] = true;
   if (!seen.health_port.empty()) all["health_port"] = seen.health_port;
   if (!seen.writer.role.empty()) {
@@ -97,6 +99,11 @@ json::object write_gauges(const Seen& seen) {
                    {"desynced_seconds", measured.desynced_seconds},
                    {"paused_percent", measured.paused_percent},
                    {"pauses_others", measured.pauses_others}};
+  if (seen.probed.accounts) {
+    all["sums_from"] = seen.probed.accounts->from;
+    all["sums_to"] = seen.probed.accounts->to;
+    for (const auto& [table, sum] : seen.probed.accounts->tables) all["sum_of_" + table] = sum;
+  }
   if (seen.gcache) {
     all["gcache_bytes"] = seen.answer.counters.gcache_bytes.value_or(0);
     all["gcache_first_seqno"] = seen.gcache->first_seqno;

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <fstream>
 #include <sstream>
+#include <utility>
 
 #include "watch/disk_space.h"
 #include "watch/log.h"
@@ -21,6 +22,8 @@ constexpr const char* kRootSession =
 constexpr const char* kSettings =
     "SELECT @@bind_address, @@wsrep_node_address, @@port, @@skip_networking + 0, @@require_secure_transport + 0,"
     " @@init_connect";
+constexpr const char* kSurveyStatus =
+    "SHOW GLOBAL STATUS WHERE Variable_name IN ('Slaves_running', 'wsrep_last_committed')";
 // Errors that do not depend on the account: syntax; no such table, column, routine, variable, value, character set,
 // collation, engine, time zone or locale.
 constexpr std::array<unsigned, 16> kMistakes{1054, 1064, 1115, 1146, 1193, 1229, 1231, 1232,
@@ -80,7 +83,7 @@ std::optional<ProbeTarget> probe_target(int pid, const Answer& answer) {
   if (answer.cluster_status != "Primary" || (!synced && answer.local_state != "Donor/Desynced")) return std::nullopt;
   if (answer.rejects_queries || answer.connections_full) return std::nullopt;
   // On a full disk CREATE USER would hang with the lock that all logins need.
-  return ProbeTarget{pid, synced && !first_full(answer.directories)};
+  return ProbeTarget{pid, synced && !first_full(answer.directories), answer.no_accounts};
 }
 
 std::string without_port(const std::string& address) {
@@ -101,6 +104,17 @@ std::optional<std::string> client_host(const std::string& bind_address, const st
 }
 
 Probed ClientProbe::run(const ProbeTarget& target) {
+  if (std::exchange(pid_, target.pid) != target.pid) {
+    accounts_lost_ = false;
+    account_meter_ = {};
+    root_rejection_.reset();
+  }
+  Probed found = run_as_root(target);
+  found.accounts_lost = accounts_lost_;
+  return found;
+}
+
+Probed ClientProbe::run_as_root(const ProbeTarget& target) {
   const auto socket = server_socket(target.pid);
   if (!socket) return {failure(Verdict::unknown, "slow", "the server has closed its socket")};
   // The server logs each denied login.
@@ -113,16 +127,38 @@ Probed ClientProbe::run(const ProbeTarget& target) {
   Session session(now + kTimeout);
   auto root = session.connect(*socket, root_logins_);
   if (is_denial(root.error)) {
-    root_rejection_ = Rejection{"", failure(Verdict::unknown, "root", "root cannot log in: " + root.message),
-                                root_rejection_ ? root_rejection_->first : now, now};
+    const bool nobody = target.no_accounts;
+    accounts_lost_ |= nobody;
+    const auto result = nobody ? failure(Verdict::refused, "no_accounts", "it has no accounts")
+                               : failure(Verdict::unknown, "root", "root cannot log in: " + root.message);
+    root_rejection_ = Rejection{"", result, root_rejection_ ? root_rejection_->first : now, now};
     return {root_rejection_->result};
   }
   root_rejection_.reset();
   if (root.ok()) root = session.run(kRootSession);
   if (!root.ok()) return {login_failure(root)};
-  auto events = read_scheduled_events(session);
+  Probed found = survey(session);
+  // With the watcher's accounts, the server would seem to serve clients even after it has forgotten all others.
+  if (accounts_lost_) {
+    found.client = failure(Verdict::unknown, "no_accounts", "its accounts are lost");
+    return found;
+  }
+  session.set_deadline(Clock::now() + kTimeout);
   if (target.may_create_account) repair_watch_account(session);
-  return {weigh(check(session, target)), std::move(events)};
+  found.client = weigh(check(session, target));
+  return found;
+}
+
+Probed ClientProbe::survey(Session& root) {
+  Probed found{.events = read_scheduled_events(root)};
+  accounts_lost_ = has_lost_accounts(root).value_or(accounts_lost_);
+  const auto status = root.run(kSurveyStatus);
+  for (const auto& row : status.rows) {
+    const std::int64_t value = integer_of(row.at(1));
+    if (row.at(0) == "Slaves_running") found.replica = value > 0;
+    if (row.at(0) == "wsrep_last_committed") found.accounts = account_meter_.measure(root, value);
+  }
+  return found;
 }
 
 void ClientProbe::repair_watch_account(Session& root) {

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 
+#include "watch/account_meter.h"
 #include "watch/accounts.h"
 #include "watch/seen.h"
 #include "watch/session.h"
@@ -19,6 +20,7 @@ namespace plan::watch {
 struct ProbeTarget {
   int pid = 0;
   bool may_create_account = false;
+  bool no_accounts = false;
 
   bool operator==(const ProbeTarget&) const = default;
 };
@@ -51,6 +53,8 @@ class ClientProbe {
     Clock::time_point first, last;
   };
 
+  Probed run_as_root(const ProbeTarget& target);
+  Probed survey(Session& root);
   void repair_watch_account(Session& root);
   ClientCheck check(Session& session, const ProbeTarget& target);
   [[nodiscard]] ClientCheck weigh(ClientCheck result) const;
@@ -59,6 +63,9 @@ class ClientProbe {
   std::vector<Login> root_logins_ = logins_with("");
   std::optional<Rejection> rejection_, root_rejection_;
   Clock::time_point no_repair_before_{};
+  int pid_ = 0;  // of the server that the next two describe
+  bool accounts_lost_ = false;
+  AccountMeter account_meter_;
 };
 
 }  // namespace plan::watch

@@ -33,7 +33,7 @@ constexpr const char* kStatus =
     " 'wsrep_cluster_state_uuid', 'wsrep_last_committed', 'wsrep_cluster_conf_id', 'wsrep_local_index', 'wsrep_ready',"
     " 'wsrep_local_recv_queue', 'wsrep_local_send_queue', 'wsrep_flow_control_paused_ns', 'wsrep_flow_control_sent',"
     " 'wsrep_flow_control_requested', 'Threads_connected', 'wsrep_replicated_bytes', 'wsrep_received_bytes',"
-    " 'wsrep_local_cached_downto', 'Threads_running', 'Innodb_buffer_pool_bytes_dirty', 'wsrep_gcomm_uuid')";
+    " 'wsrep_local_cached_downto', 'Threads_running', 'Innodb_buffer_pool_bytes_dirty', 'wsrep_gcomm_uuid', 'Acl_users')";
 // Sessions that wait for a lock or for their commit. One that waits for a row looks like one that works.
 constexpr const char* kWaiting =
     "SELECT 'waiting_sessions', COUNT(*) FROM information_schema.PROCESSLIST"
@@ -159,6 +159,7 @@ Answer read(const Rows& rows) {
   if (const auto value = text(rows, "read_only")) answer.read_only = *value != "OFF" && *value != "0";
   if (text(rows, "tx_read_only") == "ON" || text(rows, "transaction_read_only") == "ON") answer.read_only = true;
   answer.node = text(rows, "wsrep_gcomm_uuid");
+  answer.no_accounts = number(rows, "Acl_users") == 0;
   answer.weight = read_weight(rows);
   // During an incremental transfer the server replays views of which it was no member.
   if (number(rows, "wsrep_local_index")) answer.view = number(rows, "wsrep_cluster_conf_id");

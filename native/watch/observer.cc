@@ -7,6 +7,7 @@
 
 #include <poll.h>
 
+#include "watch/account_meter.h"
 #include "watch/component_recorder.h"
 #include "watch/database.h"
 #include "watch/disk_space.h"
@@ -160,6 +161,7 @@ Seen Observer::State::seen_with(Server server, Answer answer, const std::string&
   seen.gcache = gcache_meter.measure(seen.answer, Clock::now());
   seen.writes_stalled = stall_meter.is_stalled(seen.answer, Clock::now());
   if (prober) seen.probed = prober->poll(probe_target(last.main_pid, seen.answer)).value_or(Probed{});
+  if (seen.answer.sql == Sql::denied) seen.probed.accounts_lost = has_empty_account_file(last.main_pid);
   seen.full_disk = first_full(seen.answer.directories);
   seen.components = recorder.records();
   seen.last_run = last_run(agent);

@@ -70,6 +70,7 @@ bool differs(const Seen& before, const Seen& now) {
   moved.answer.counters = now.answer.counters;
   moved.replication = now.replication;
   moved.gcache = now.gcache;
+  moved.probed.accounts = now.probed.accounts;
   return moved != now;
 }
 

@@ -93,6 +93,7 @@ struct Answer {
   std::vector<std::string> directories = {};        // where a commit writes
   std::optional<std::int64_t> weight = {};          // the provider's option pc.weight
   std::optional<std::string> node = {};             // wsrep_gcomm_uuid
+  bool no_accounts = false;                         // Acl_users is 0, as also with skip_grant_tables
 
   bool operator==(const Answer&) const = default;
 };
@@ -117,9 +118,23 @@ struct ClientCheck {
 // By name: "runs", "enabled" (but the scheduler is off), "replica" (left to another member) or "disabled"
 using ScheduledEvents = std::map<std::string, std::string>;
 
+// By the name of a table in the schema `mysql`: a checksum, or "damaged"
+using TableSums = std::map<std::string, std::string>;
+
+struct AccountSums {
+  TableSums tables = {};
+  std::int64_t from = 0;  // seqnos
+  std::int64_t to = 0;
+
+  bool operator==(const AccountSums&) const = default;
+};
+
 struct Probed {
   ClientCheck client = {};
   std::optional<ScheduledEvents> events = {};
+  std::optional<AccountSums> accounts = {};
+  bool accounts_lost = false;  // in its tables; the server may still know them
+  bool replica = false;        // it replicates from another server
 
   bool operator==(const Probed&) const = default;
 };

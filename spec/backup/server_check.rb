@@ -161,6 +161,15 @@ RSpec.describe 'backups of a real server' do
     @galera.sql('DROP TABLE IF EXISTS shop.broken')
   end
 
+  it 'makes no backup of a member that has lost its accounts, and does not verify one' do
+    @galera.sql('USE mysql; RENAME TABLE global_priv TO saved_priv; CREATE TABLE global_priv LIKE saved_priv')
+    expect { requested('first') }.to raise_error(backup::Ineligible, /has lost its accounts/)
+    allow_any_instance_of(backup::Eligibility).to receive(:check_accounts) # they are lost after the check
+    expect { requested('second') }.to raise_error(backup::Damaged, /the accounts are missing/)
+  ensure
+    @galera.sql('USE mysql; DROP TABLE global_priv; RENAME TABLE saved_priv TO global_priv')
+  end
+
   it 'restores a backup with a corrupt table by its id, and makes another when an operator asks' do
     @galera.sql('CREATE TABLE shop.broken (id INT PRIMARY KEY) ENGINE=MyISAM; INSERT INTO shop.broken VALUE (1), (2);' \
                 'FLUSH LOCAL TABLES shop.broken')

@@ -92,6 +92,17 @@ tests:
         galera::host[db1]: donors($the_member_map) =~ /= db2,db3/ and !needs_turn()
     - expect: overview({})['members'][0]['rebuild'] == 'done'
 
+  a member that denies root access is rebuilt, too:
+    - *formed
+    - resources:
+        db1:
+          Galera_observe: { result: failed, data: { <<: *running, sql: denied, cluster_status: ~, local_state: ~ } }
+    - run: db1
+      expect:
+        galera::host[db1]: $resources_to_sync.empty
+    - *rebuild
+    - *joins
+
   without room a rebuild is blocked until the operator gives the data up:
     - *formed
     - *rebuild

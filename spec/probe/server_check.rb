@@ -144,4 +144,15 @@ RSpec.describe PuppetX::Galera::ClientProbe do
       end
     end
   end
+
+  # This comes last, because nobody can log in after the next start.
+  context 'with a server whose accounts are deleted' do
+    with_server 'bind_address = 0.0.0.0'
+
+    it 'reports no refusal while the server remembers them, and adds no account' do
+      sql('TRUNCATE mysql.global_priv')
+      expect(probe).to eq('unknown its accounts are lost')
+      expect(sql('SELECT COUNT(*) FROM mysql.global_priv')).to eq('0')
+    end
+  end
 end

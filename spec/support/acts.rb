@@ -2,6 +2,7 @@
 
 require 'spec_helper'
 require 'puppet'
+require 'puppet_x/galera/drain/shutdown_limits'
 
 # The types with which plans look and act, with their real providers; systemd, SQL and the clock are doubles.
 RSpec.shared_context 'with acts' do
@@ -28,6 +29,7 @@ RSpec.shared_context 'with acts' do
     %i[galera_observe galera_bootstrap galera_member].each { |name| Puppet::Type.type(name).provider(:mariadb) }
     allow(PuppetX::Galera::Observation).to receive(:boot_id).and_return(boot_id)
     allow(PuppetX::Plan::RunId).to receive(:of).and_return('n')
+    stub_const('PuppetX::Galera::Drain::ShutdownLimits::SYSTEMD', File.join(directory, 'systemd'))
     allow(Kernel).to receive(:sleep)
     allow(unit).to receive_messages(look: look('inactive'), makes_new_cluster?: true, start_position: nil,
                                     journal: ['[ERROR] no such thing'])

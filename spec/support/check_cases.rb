@@ -93,6 +93,9 @@ module CheckCases
     'own_rows' => -> { member(3).synced(seqno: 42, has_own_rows: true) },
     'replication_off' => -> { see(3, details: { settings: { wsrep_on: 'OFF' } }) },
     'comparison_failed' => -> { see(3, work: { findings: { tables: [{ text: 'differs' }] } }) },
+    'accounts_lost' => -> { see(3, accounts_lost: true) },
+    'accounts_differ' => -> { ALL.each { |one| see(one, gauges: { sums_from: 1, sums_to: 2, sum_of_db: one.to_s }) } },
+    'replica_stopped' => -> { see(3, work: { 'replica-stopped' => {} }) },
     'zero_state_uuid' => -> { see(ALL, zero_uuid: true) },
     'cluster_went_back' => lambda {
       earlier = CheckCases.component(*ALL, since: 2, from: 5, to: 5)

@@ -60,6 +60,10 @@ class ScriptedMember
     post('announcements', news)
   end
 
+  def report_sst_account(account)
+    post('sst_states', { certificate: @certname, account: account, synced: true })
+  end
+
   def want_turn
     post('wanted_turns', true)
   end

@@ -138,7 +138,8 @@ Puppet::Type.newtype(:galera_member) do
   end
 
   newparam(:rebuild) do
-    desc 'With `full_transfer`: the id of the rebuild, which `galera_observe` reports from then on.'
+    desc 'With `full_transfer`: the id of the rebuild, which `galera_observe` reports from then on. A server that
+      denies root access is restarted for it if one of `peers` answers.'
   end
 
   newparam(:members) do

@@ -45,6 +45,17 @@ RSpec.describe 'The type db_snapshot_install' do
                                                          schema: nil)
   end
 
+  it 'finishes an installation before runtimeout ends the run' do
+    require 'puppet/agent'
+    finished = false
+    allow(installation).to receive(:install) do
+      Thread.new(Thread.current) { |run| run.raise(Puppet::Agent::RunTimeoutError) }.join # as Timeout does
+      finished = true
+    end
+    expect { apply }.to raise_error(Puppet::Agent::RunTimeoutError)
+    expect(finished).to be(true)
+  end
+
   it 'writes and stops nothing for a wrong checksum' do
     state.release
     expect(apply(sha256: 'AB' * 32).failed).to be true

@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require 'puppet/agent'
 require_relative '../../../puppet_x/galera/member/member_state'
 require_relative '../../../puppet_x/galera/member/next_datadir'
 require_relative '../../../puppet_x/galera/mariadb/server'
@@ -28,7 +29,7 @@ Puppet::Type.type(:db_snapshot_install).provide(:mariadb) do
       format = PuppetX::Galera::Snapshot::Format.new(path, source: resource[:source], expected: resource[:format])
       stop_and_hold
       about = { 'title' => resource.title, 'sha256' => value }
-      installation.install(path, format, about, schema: resource[:schema])
+      beyond_runtimeout { installation.install(path, format, about, schema: resource[:schema]) }
     end
   end
 
@@ -51,6 +52,11 @@ Puppet::Type.type(:db_snapshot_install).provide(:mariadb) do
   end
 
   private
+
+  # The next run would begin again, and never finish either. A stall still ends the work.
+  def beyond_runtimeout(&work)
+    Thread.handle_interrupt(Puppet::Agent::RunTimeoutError => :never, &work)
+  end
 
   def check_mariadb
     return if PuppetX::Galera::Command.run(PuppetX::Galera::ServerProgram.path, '--no-defaults', '--version').ok?

@@ -2,6 +2,7 @@
 
 require_relative '../../../puppet_x/galera/drain/handover'
 require_relative '../../../puppet_x/galera/drain/hook'
+require_relative '../../../puppet_x/galera/drain/shutdown_limits'
 require_relative '../../../puppet_x/galera/member/marker'
 require_relative '../../../puppet_x/galera/resources/planned_act'
 
@@ -33,6 +34,7 @@ Puppet::Type.type(:galera_drain).provide(:mariadb) do
   def drain
     service = unit.look
     marker.write(service.invocation)
+    PuppetX::Galera::Drain::ShutdownLimits.lift_for_server(service.main_pid, marker.path) if service.running?
     run_hook('drain')
     pending = handover.wait_for_clients if service.running?
     @reason = obstacle

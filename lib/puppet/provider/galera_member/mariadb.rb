@@ -66,6 +66,7 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
   def stop_first?
     status = @outcome.status
     return true if status.disconnected? || @outcome.look.stopping?
+    return PuppetX::Galera::Reach.any?(resource[:peers], resource[:port]) if status.denied? && resource[:rebuild]
     return may_restart?(status) if resource.restart?
 
     resource.anew? && kept_from_others?(status)
@@ -83,7 +84,7 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
   end
 
   def patience
-    @outcome.status.synced? ? PuppetX::Galera::Unit::STOP_PATIENCE : resource[:watch]
+    @outcome.status.synced? || @outcome.status.denied? ? PuppetX::Galera::Unit::STOP_PATIENCE : resource[:watch]
   end
 
   # A member's server without Galera takes writes that nobody else gets: it is stopped at once, and they are kept.

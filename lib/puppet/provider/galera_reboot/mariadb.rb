@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../../../puppet_x/galera/drain/shutdown_limits'
 require_relative '../../../puppet_x/galera/resources/planned_act'
 
 Puppet::Type.type(:galera_reboot).provide(:mariadb) do
@@ -17,6 +18,7 @@ Puppet::Type.type(:galera_reboot).provide(:mariadb) do
 
   # The shutdown may end the command before it returns.
   def begun=(_value)
+    PuppetX::Galera::Drain::ShutdownLimits.lift_for_reboot if resource[:members]
     result = PuppetX::Galera::Command.run('/bin/sh', '-c', resource[:command], timeout: 120)
     return if result.ok? || result.status == 128 + Signal.list.fetch('TERM')
 

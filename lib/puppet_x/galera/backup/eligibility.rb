@@ -2,6 +2,7 @@
 
 require 'json'
 require_relative '../../plan/stored_state'
+require_relative '../mariadb/accounts'
 require_relative '../mariadb/sessions'
 require_relative '../member/data_marks'
 require_relative '../member/marker'
@@ -35,7 +36,7 @@ module PuppetX
             check_marks
             status = @server.status
             raise Error, status.reason if status.denied?
-            return status if status.synced?
+            return status.tap { check_accounts } if status.synced?
             raise ineligible(unsynced(status)) if Command.monotonic >= deadline
 
             sleep(POLL)
@@ -63,6 +64,11 @@ module PuppetX
         end
 
         private
+
+        def check_accounts
+          lost = Accounts.lost? { |query| @server.execute("SET SESSION wsrep_on = OFF; #{query}") }
+          raise ineligible('has lost its accounts') if lost
+        end
 
         def check_marks
           raise ineligible('is drained or in maintenance') if Drain::Marker.new(@state).exist?

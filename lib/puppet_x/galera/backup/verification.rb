@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'json'
+require_relative '../mariadb/accounts'
 require_relative '../mariadb/private_client'
 require_relative '../mariadb/private_server'
 require_relative '../system/account_files'
@@ -66,6 +67,7 @@ module PuppetX
               @progress.call("checked #{index * BATCH} of #{tables.size} tables")
               check(client, manifest, some)
             end
+            check_accounts(client, manifest)
             tables.size
           end
         end
@@ -78,6 +80,13 @@ module PuppetX
 
           raise CorruptTables.new("backup #{manifest.id} is damaged: CHECK TABLE fails for #{bad.first(3).join(', ')}",
                                   "run CHECK TABLE on #{manifest.member}, which made it")
+        end
+
+        def check_accounts(client, manifest)
+          return unless Accounts.lost? { |query| client.query(query) }
+
+          raise CorruptTables.new("backup #{manifest.id} is damaged: the accounts are missing",
+                                  "check mysql.global_priv on #{manifest.member}, which made it")
         end
 
         def record(manifest, result)

@@ -7,7 +7,7 @@ module PuppetX
     # What a member's server does for its cluster, and what would be missing after a stop.
     class Duties
       NONE = { 'read_only' => nil, 'weight' => nil, 'client_refusal' => nil, 'client_unknown' => nil,
-               'events' => nil }.freeze
+               'events' => nil, 'sst_method' => nil }.freeze
       RETRIES = 3
       EVENTS = "SET SESSION wsrep_on = OFF, lock_wait_timeout = 1; SELECT CONCAT(db, '.', name) FROM mysql.event " \
                "WHERE status = 'ENABLED' ORDER BY db, name LIMIT 100;\n"
@@ -22,7 +22,8 @@ module PuppetX
         status = @server.status
         failed = failed_probe if status.synced?
         { 'read_only' => status.read_only, 'weight' => status.weight, 'client_refusal' => failed&.reason,
-          'client_unknown' => failed && !failed.refused?, 'events' => (events if status.runs_events) }
+          'client_unknown' => failed && !failed.refused?, 'events' => (events if status.runs_events),
+          'sst_method' => status.sst_method }
       end
 
       # The ClientProbe of a member that has served clients before and does not now, or nil. "Unknown" counts, too: no

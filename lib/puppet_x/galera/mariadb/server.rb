@@ -16,7 +16,8 @@ module PuppetX
               "'wsrep_cluster_size','wsrep_cluster_state_uuid','wsrep_local_state_uuid','wsrep_last_committed'," \
               "'wsrep_provider_name','wsrep_provider_version','wsrep_incoming_addresses','wsrep_cluster_weight'); " \
               'SHOW GLOBAL VARIABLES WHERE Variable_name IN ' \
-              "('wsrep_provider_options','wsrep_cluster_name','version','read_only','event_scheduler'); " \
+              "('wsrep_provider_options','wsrep_cluster_name','version','read_only','event_scheduler'," \
+              "'wsrep_sst_method'); " \
               "SELECT 'started_by', TABLE_COMMENT " \
               "FROM information_schema.TABLES WHERE TABLE_SCHEMA = 'mysql' AND TABLE_NAME = 'galera_start'"
       # What changes the cluster's tables waits for its turn among the writes of all members.
@@ -39,7 +40,7 @@ module PuppetX
       # +weight+: its pc.weight. +cluster_weight+: that of its component. +runs_events+: whether its scheduler is on.
       Status = Struct.new(:sql, :cluster_status, :local_state, :cluster_size, :state_uuid, :seqno, :galera,
                           :replication, :cluster_name, :provider_version, :started_by, :with_data, :reason, :version,
-                          :weight, :cluster_weight, :read_only, :runs_events, keyword_init: true) do
+                          :weight, :cluster_weight, :read_only, :runs_events, :sst_method, keyword_init: true) do
         def denied?
           sql == 'denied'
         end
@@ -200,7 +201,7 @@ module PuppetX
       def duties(values)
         { weight: values['wsrep_provider_options'].to_s[/\bpc\.weight = (\d+)/, 1]&.to_i,
           cluster_weight: values['wsrep_cluster_weight']&.to_i, read_only: values.fetch('read_only', 'OFF') != 'OFF',
-          runs_events: values['event_scheduler'] == 'ON' }
+          runs_events: values['event_scheduler'] == 'ON', sst_method: values['wsrep_sst_method'] }
       end
 
       # Nothing is said of TLS by a provider that does without.

@@ -10,6 +10,8 @@ module PuppetX
       # It holds systemd's InvocationID of the drained server, so it has no effect on a later start. It stays until the
       # drain is ended, also across a reboot: a proxy may still have the member switched off.
       class Marker
+        attr_reader :path
+
         def initialize(state)
           @state = state
           @path = File.join(state.path, 'drained')

@@ -12,10 +12,8 @@ RSpec.describe PuppetX::Galera::Backup::Eligibility do
   let(:directory) { Dir.mktmpdir }
   let(:status) { galera::Server::Status.new(sql: 'ok', cluster_status: 'Primary', local_state: 'Synced') }
   let(:config) { galera::Backup::Config.new('cluster' => 'c', 'member' => 'db1', 'agent_statedir' => directory) }
-  let(:eligibility) do
-    described_class.new(instance_double(galera::Server, status: status, datadir: directory), config,
-                        state: galera::MemberState.new(directory))
-  end
+  let(:server) { instance_double(galera::Server, status: status, datadir: directory, execute: "2\n") }
+  let(:eligibility) { described_class.new(server, config, state: galera::MemberState.new(directory)) }
 
   after { FileUtils.rm_rf(directory) }
 

@@ -39,7 +39,8 @@ RSpec.describe PuppetX::Galera::Server do
                               state_uuid: 'e3c2ec68-e68e-11f1-bda3-a7f5841afcbc', seqno: 41, galera: true,
                               replication: 'plain', cluster_name: 'cluster_1', provider_version: '4.23(rXXXX)',
                               started_by: 'n-1', with_data: 2, reason: nil, version: '10.11.19',
-                              weight: nil, cluster_weight: nil, read_only: false, runs_events: false)
+                              weight: nil, cluster_weight: nil, read_only: false, runs_events: false,
+                              sst_method: nil)
     expect(status.synced?).to be true
   end
 

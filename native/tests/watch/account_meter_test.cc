@@ -1,0 +1,31 @@
+// The lab scenario dump-with-accounts has real servers.
+#include "watch/account_meter.h"
+
+#include <gtest/gtest.h>
+
+#include "watch/availability.h"
+
+namespace plan::watch {
+namespace {
+
+TEST(AccountMeter, ReportsChecksumsOnlyForTheSeqnosAtWhichTheyHeld) {
+  AccountMeter meter;
+  const TableSums sums{{"db", "1"}};
+  EXPECT_FALSE(meter.add(sums, 10));
+  EXPECT_FALSE(meter.add(sums, 20));
+  EXPECT_EQ(meter.add(sums, 30), (AccountSums{sums, 20, 30}));
+  EXPECT_EQ(meter.add(sums, 40), (AccountSums{sums, 20, 40}));
+  EXPECT_FALSE(meter.add({{"db", "2"}}, 50));
+  EXPECT_FALSE(meter.add(sums, 60));
+}
+
+TEST(AccountMeter, AMemberThatOnlyRemembersItsAccountsIsTheLastChoiceAsWriter) {
+  Seen seen;
+  seen.answer = {.sql = Sql::ok, .cluster_status = "Primary", .local_state = "Synced", .read_only = false};
+  seen.probed.accounts_lost = true;
+  EXPECT_TRUE(availability({seen}, {}).available);
+  EXPECT_EQ(writer_fitness(seen, {}, false), Fitness::reserve);
+}
+
+}  // namespace
+}  // namespace plan::watch
