@@ -71,6 +71,10 @@ class ScriptedMember
     post('key_states', { keyring: keyring, loaded: true, entropy: entropy, **fields })
   end
 
+  def report_sst_account(account)
+    post('sst_states', { certificate: @certname, account: account, synced: true })
+  end
+
   def want_turn
     post('wanted_turns', true)
   end
