@@ -155,18 +155,19 @@ TEST_F(WatcherTest, DelaysAnyOtherDaemonUntilItsRunEnds) {
 
 TEST_F(WatcherTest, StartsTheNextRunAtOnceOnlyIfTheServerServedMeanwhile) {
   const auto watching = watcher();
-  const auto run_for_a_server_that_is = [&](const std::string& state) {
+  const auto run_for_a_server_that_is = [&](const std::string& state, const std::string& reported) {
     orchestrator_.ask_for_run("the server failed");
     await("agent", "running");
     systemd_.set({.active_state = state, .ran = true});
+    await("server", reported);
     orchestrator_.ask_for_run("");
     systemd_.end_of(systemd_.started().back().unit);
     await("agent", "idle");
     orchestrator_.next_call();
     orchestrator_.ask_for_run("the server failed");
   };
-  run_for_a_server_that_is("active");
-  run_for_a_server_that_is("activating");
+  run_for_a_server_that_is("active", "running");
+  run_for_a_server_that_is("activating", "starting");
   for (int i = 0; i < 3; ++i) await("agent", "idle");
   EXPECT_EQ(systemd_.started().size(), 2U);
 }
