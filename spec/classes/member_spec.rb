@@ -50,7 +50,8 @@ RSpec.describe 'galera::member' do
                  wsrep_provider: '/a.so', wsrep_provider_options: 'gcache.size=1G', sst_tls: false,
                  override_options: { 'mysqld' => { 'port' => 1 } }, package_ensure: 'latest', package_name: 'server',
                  drain_timeout: 5, drain_command: 'off', undrain_command: 'on', reboot_command: 'reboot',
-                 kept_copies_directory: '/srv/kept', replace_without_copy: true }
+                 kept_copies_directory: '/srv/kept', replace_without_copy: true,
+                 client_tls: { 'certificate' => '/a.pem', 'key' => '/a.key', 'names' => ['db'] } }
     for_snapshot = { source: '/srv/shop.sql', sha256: 'a' * 64, schema: 'shop', format: 'sql', timeout: 9, user: 'db' }
 
     it 'passes on all that galera::host and the snapshot have' do

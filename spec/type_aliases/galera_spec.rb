@@ -16,6 +16,8 @@ component = { 'state_uuid' => 'u', 'from' => 3, 'to' => 9, 'since' => 1, 'member
 start = { 'id' => 'emergency-1', 'number' => 1, 'seqno' => 7, 'present' => ['db1'], 'absent' => [] }
 clearance = { 'announced' => {}, 'obstacles' => {}, 'cancelled' => {}, 'trial' => 'db1' }
 hidden = Puppet::Pops::Types::PSensitiveType::Sensitive
+keyring = { 'origin' => 'a', 'revision' => 1, 'version' => 1, 'current' => 'puppet', 'next' => hidden.new('b') }
+tls = { 'certificate' => '/a.pem', 'key' => '/a.key', 'names' => ['db'] }
 rule = { 'name' => 'monitoring', 'routes' => '/metrics' }
 
 addresses = ['db3', 'db_3.example.com', 'db3.example.com.', '3.example', 'a.b-c.d', '10.0.0.1', '127.0.0.1', 'fd00::11',
@@ -67,6 +69,10 @@ types = {
                    [{}, { 'hosts' => [] }, { 'hosts' => ['a,b'] }, { 'hosts' => ['a'], 'password' => 'x' },
                     { 'hosts' => ['a'], 'sslmode' => 'prefer' }]],
   'Rebuild' => [[{ 'id' => '0.1' }, { 'id' => '0.1', 'from' => 'db2', 'discard' => true }], [{ 'from' => 'db2' }]],
+  'Client_certificate' => [[{}, { 'expires' => 2, 'renew_from' => 1 }], [{ 'expires' => 'soon' }]],
+  'Client_tls' => [[tls], [tls.merge('names' => []), tls.merge('key' => nil)]],
+  'Key_state' => [[{ 'loaded' => true, 'entropy' => hidden.new('a') }], [{ 'loaded' => true, 'entropy' => 'a' }]],
+  'Keyring' => [[keyring], [keyring.merge('next' => 'a plain secret')]],
   'Replication' => [%w[plain both tls], ['none', '']],
   'Report' => [[report, report.merge('replication' => 'tls')], [report.merge('seqno' => 'x'), {}]],
   'Repository' => [['/mnt/backup', 's3://backups', 's3://backups/a/b', 'sftp://u@host/a', 'sftp://u@[::1]:23/~/a'],
