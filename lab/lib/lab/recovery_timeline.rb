@@ -16,6 +16,7 @@ module Lab
     # What a resource that the plan asks for is shown as. A look at which the server was stopped says so.
     ACTS = { 'Galera_observe' => 'look', 'Galera_bootstrap' => 'bootstrap', 'Galera_member' => 'join',
              'Galera_certificate' => 'credentials', 'Galera_sst_secret' => 'credentials',
+             'Galera_client_certificate' => 'credentials',
              'Galera_sst_account' => 'credentials', 'Galera_refusal' => 'look', 'Galera_settings' => 'look',
              'Galera_upgrade_check' => 'look', 'Galera_upgrade' => 'join', 'Galera_drain' => 'join',
              'Galera_stop' => 'hold', 'Galera_reboot' => 'hold', 'Galera_job' => 'look',
