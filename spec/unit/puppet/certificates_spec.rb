@@ -39,8 +39,9 @@ RSpec.describe 'The types of certificates' do
 
   describe 'galera_certificate' do
     old, new = %w[old new].map { |text| sensitive.new(text) }
-    steps = [{ 'current' => 'puppet', 'next' => old }, { 'current' => old, 'previous' => 'puppet' }, { 'current' => old },
-             { 'current' => old, 'next' => new }, { 'current' => new, 'previous' => old }, { 'current' => new }]
+    steps = [{ 'current' => 'puppet', 'next' => old }, { 'current' => old, 'previous' => 'puppet' },
+             { 'current' => old }, { 'current' => old, 'next' => new },
+             { 'current' => new, 'previous' => old }, { 'current' => new }]
             .map.with_index(1) do |step, revision|
       step.merge('origin' => 'a', 'revision' => revision, 'version' => 1)
     end
