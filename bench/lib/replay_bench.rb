@@ -15,7 +15,7 @@ class ReplayBench
   UNPACKING = 'fetching and preparing the backup'
   REPLAY = 'the replay'
   PIPE = '`mariadb-binlog \| mariadb`'
-  GOALS = { WRITES => 3, PIPE => 2 }.freeze
+  GOALS = { WRITES => 3, PIPE => 5 }.freeze
 
   def initialize(megabytes, transactions)
     @megabytes = megabytes

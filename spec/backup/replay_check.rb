@@ -141,6 +141,46 @@ RSpec.describe 'a replay of real binary logs' do
     end
   end
 
+  context 'with many small transactions' do
+    def inserts(ids)
+      ids.map { |id| "INSERT INTO orders VALUES (#{id}, 1);" }.join
+    end
+
+    let(:summary) { 'SELECT COUNT(*), MAX(id) FROM shop.orders' }
+
+    it 'commits them together, and ends at the exact position' do
+      after_backup(inserts(2..700)) { (@middle = cluster.mark) && cluster.sql(inserts(701..1200)) }
+      commits, rows = restored("SHOW GLOBAL STATUS LIKE 'Com_commit'; #{summary}")
+      expect([commits.split.last.to_i, rows]).to match([be_between(1, 20), '1200 1200'])
+      expect(restored(summary, latest: nil, until_seqno: @middle - 101)).to eq(['600 600'])
+    end
+
+    it 'names the one that fails, and skips only that' do
+      after_backup(inserts(2..40)) do
+        cluster.everywhere('SET wsrep_on = OFF; INSERT INTO orders VALUES (0, 0)')
+        cluster.sql("#{inserts(41..50)} DELETE FROM orders WHERE id = 0; #{inserts(51..90)}")
+      end
+      seqno = skip_option('delete shop.orders')
+      expect { restored }.to raise_error(/at position #{seqno}: DELETE shop.orders.*--until-seqno #{seqno.to_i - 1} /)
+      expect(restored(summary, skip: seqno)).to eq(['90 90'])
+    end
+
+    it 'checks them against the table as it is after DDL' do
+      after_backup(inserts(2..9), 'ALTER TABLE orders DROP total') do
+        cluster.everywhere('SET wsrep_on = OFF, sql_log_bin = 0; ALTER TABLE orders ADD total INT')
+        cluster.sql(inserts(10..20))
+      end
+      expect { restored }.to raise_error(/shop.orders has 1 columns/)
+    end
+
+    it 'keeps each version of a row whose history is by transaction' do
+      cluster.sql('CREATE TABLE prices (id INT PRIMARY KEY, price INT, since BIGINT UNSIGNED AS ROW START, ' \
+                  'till BIGINT UNSIGNED AS ROW END, PERIOD FOR SYSTEM_TIME (since, till)) WITH SYSTEM VERSIONING')
+      after_backup("INSERT INTO prices (id, price) VALUES (1, 0); #{'UPDATE prices SET price = price + 1;' * 5}")
+      expect(restored('SELECT price FROM shop.prices FOR SYSTEM_TIME ALL')).to match_array(%w[0 1 2 3 4 5])
+    end
+  end
+
   it 'reports a replay that hangs' do
     after_backup('INSERT INTO orders VALUES (2, 20)')
     stub_const("#{ArchivedCluster::LOGS}::Applier::STALL_SECONDS", 2)

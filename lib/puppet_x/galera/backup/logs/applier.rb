@@ -81,8 +81,12 @@ module PuppetX
               @session.query('SET GLOBAL sql_slave_skip_counter = 1')
               resume(log)
             end
-            @session.query('RESET SLAVE ALL')
+            reset
             nil
+          end
+
+          def reset
+            @session.query('RESET SLAVE ALL')
           end
 
           def finish

@@ -145,6 +145,14 @@ module PuppetX
             offset
           end
 
+          # The first group from +offset+ on in a file that no longer grows, or nil.
+          def group_at(offset)
+            @final_size ||= @file.size
+            while (offset, group = next_unit(offset, @final_size))
+              return group if group
+            end
+          end
+
           private
 
           # Returns the end of the group or the single event at +offset+, and the group; or nil.

@@ -12,6 +12,7 @@ module PuppetX
         class RelayLog
           NAME = 'relay.000001'
           NEXT = 'relay.next'
+          RETRY = 'relay.retry'
           FILES = /\Arelay\.(\d+|index)\z/.freeze
           CREATE = File::RDWR | File::CREAT | File::EXCL
           COPY_BYTES = 1 << 20
@@ -20,14 +21,15 @@ module PuppetX
           attr_reader :positions
           attr_reader :bytes
 
-          def initialize(directory, files)
+          def initialize(directory, files, name = NEXT)
             @directory = directory
             @files = files
             @ends = []
             @positions = []
+            @merged = {}
             @bytes = 0
             @buffer = ''.b
-            @file = files.open(File.join(directory, NEXT), CREATE)
+            @file = files.open(@path = File.join(directory, name), CREATE)
             @file.sync = false
             write(Binlog::MAGIC)
           end
@@ -38,7 +40,8 @@ module PuppetX
           end
 
           # The block adds the group's events with #write and #copy.
-          def add(group, positions)
+          def add(group, positions, merged = nil)
+            @merged[@ends.size] = merged if merged
             write(@description = group.description) unless @description.equal?(group.description)
             @checksum = group.checksum?
             yield
@@ -60,7 +63,7 @@ module PuppetX
           def publish
             @file.flush
             @files.perform do
-              File.rename(File.join(@directory, NEXT), File.join(@directory, NAME))
+              File.rename(@path, File.join(@directory, NAME))
               File.open(File.join(@directory, 'relay.index'), CREATE, 0o600) { |index| index.puts("./#{NAME}") }
             end
           end
@@ -68,6 +71,23 @@ module PuppetX
           # How many groups lie before the thread's position.
           def count_before(name, offset)
             (@ends.bsearch_index { |stop| stop > offset } if name == NAME) || @ends.size
+          end
+
+          # How many transactions and statements are in the first +count+ groups.
+          def transactions(count = @ends.size)
+            count + @merged.sum { |index, merged| index < count ? merged.size - 1 : 0 }
+          end
+
+          # A log with the groups from +index+ on, in which no transactions are merged; nil if that group is not merged.
+          def unmerged_from(index)
+            return unless @merged.key?(index) && group(index)
+
+            log = self.class.new(@directory, @files, RETRY)
+            Binlog.new(@file).each_group do |group|
+              at = count_before(NAME, group.start)
+              copy_unmerged(group, at, log) if at >= index
+            end
+            log
           end
 
           # With its details; nil if it is damaged.
@@ -78,6 +98,15 @@ module PuppetX
           def remove
             @file.close
             @files.remove(*Dir.children(@directory).grep(FILES).map { |name| File.join(@directory, name) })
+          end
+
+          private
+
+          def copy_unmerged(group, index, log)
+            around = positions.fetch(index)
+            merged = @merged[index] or return log.add(group, around) { log.copy(@file, group.start, group.stop) }
+
+            merged.split(group.read(@file), around.first) { |events, own| log.add(group, own) { log.write(events) } }
           end
         end
       end

@@ -8,6 +8,7 @@ require_relative '../../system/forecast'
 require_relative 'applier'
 require_relative 'invoker'
 require_relative 'leg_reader'
+require_relative 'merger'
 require_relative 'table_check'
 
 module PuppetX
@@ -38,7 +39,8 @@ module PuppetX
             @skipped = target.skipped
             @skipped_tables = target.skips.tables
             @unseen_tables = @skipped_tables.dup
-            @reader = LegReader.new
+            @merger = Merger.new { |map| !@skipped_tables.include?(map.name) && @tables.mergeable?(map) }
+            @reader = LegReader.new(merger: @merger, apart: @skipped)
             @done = @reported = 0
           end
 
@@ -75,11 +77,11 @@ module PuppetX
             waiting = legs.dup
             @target.archive.fetch(legs.map(&:segment)) do |segment, path|
               report
-              @reader.each_group(waiting.shift, path) do |group, file, *positions|
+              @reader.each_group(waiting.shift, path) do |group, file, *positions, merged|
                 next @done += 1 if @skipped.include?(positions.last)
                 raise half_archived(group, segment, positions) if group.phase == :start
 
-                add(group, file, positions)
+                merged ? add_merged(group, file, positions, merged) : add(group, file, positions)
               end
             end
           end
@@ -87,14 +89,23 @@ module PuppetX
           # The rows of CREATE TABLE … SELECT come with their table.
           def add(group, file, positions)
             ignored = group.maps.select { |map, _| skip?(map) || !(group.ddl || applicable?(map, positions)) }
-            hand_over if @log && !room_for?(group)
-            (@log ||= RelayLog.new(@directory, @files)).add(group, positions) do
+            log_for(group).add(group, positions) do
               group.standalone ? @log.write(with_invoker(group, file)) : copy(group, file, ignored)
             end
             return unless group.ddl
 
             @tables.forget(group)
+            @merger.forget
             @ddl_waits = true
+          end
+
+          def add_merged(last, file, positions, merged)
+            log_for(last).add(last, positions, merged) { @log.write(merged.join(last.read(file))) }
+          end
+
+          def log_for(group)
+            hand_over if @log && !room_for?(group)
+            @log || (@log = RelayLog.new(@directory, @files))
           end
 
           def room_for?(group)
@@ -154,18 +165,30 @@ module PuppetX
             return unless @running
 
             index, error = @applier.wait(@running) { report }
-            raise refused(index, error) if index
+            return retry_unmerged(index, error) if index
 
-            @done += @running.positions.size
+            @done += @running.transactions
             @running.remove
             @running = nil
+          end
+
+          # The server has rolled back all transactions that were merged with the failed one.
+          def retry_unmerged(index, error)
+            rest = @running.unmerged_from(index) unless EXHAUSTED.include?(error)
+            raise refused(index, error) unless rest
+
+            @done += @running.transactions(index)
+            @applier.reset
+            @running.remove
+            @applier.start(@running = rest)
+            wait
           end
 
           def report
             return if Command.monotonic < @reported + 1
 
             @reported = Command.monotonic
-            done = @done + (@running ? @applier.applied(@running) : 0)
+            done = @done + (@running ? @running.transactions(@applier.applied(@running)) : 0)
             total = @target.transactions
             @progress.call(@forecast.append_to("replayed #{done} of #{total} transactions", done.fdiv(total)))
             Disk.check(@directory)

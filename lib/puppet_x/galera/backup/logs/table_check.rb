@@ -11,7 +11,7 @@ module PuppetX
         class TableCheck
           # Unique keys on long values and system versioning add columns that only the log shows.
           QUERIES = [
-            "SELECT ENGINE, TABLE_TYPE = 'SYSTEM VERSIONED' FROM information_schema.TABLES WHERE %s",
+            'SELECT ENGINE, TABLE_TYPE FROM information_schema.TABLES WHERE %s',
             "SELECT COUNT(DISTINCT INDEX_NAME) FROM information_schema.STATISTICS WHERE %s AND INDEX_TYPE = 'HASH'",
             "SELECT HEX(COLUMN_NAME), GENERATION_EXPRESSION <=> 'ROW START' FROM information_schema.COLUMNS WHERE %s " \
             'ORDER BY ORDINAL_POSITION'
@@ -23,13 +23,13 @@ module PuppetX
 
           # A table of the server. +columns+: their number, with hidden ones.
           class Definition
-            attr_reader :engine, :names, :columns
+            attr_reader :engine, :type, :names, :columns
 
             def initialize(rows)
-              @engine, versioned = rows.fetch(0)
+              @engine, @type = rows.fetch(0)
               listed = rows.drop(2)
               @names = listed.map { |row| [row.first].pack('H*').force_encoding(Encoding::UTF_8) }
-              period = versioned == '1' && listed.none? { |row| row.last == '1' } ? 2 : 0
+              period = type == 'SYSTEM VERSIONED' && listed.none? { |row| row.last == '1' } ? 2 : 0
               @columns = names.size + period + rows.fetch(1).first.to_i
             end
           end
@@ -58,6 +58,12 @@ module PuppetX
           # A backup has none of its rows, and a restart would remove them anyway.
           def memory?(map)
             definition(map)&.engine == 'MEMORY'
+          end
+
+          # Whether the rows are known to fit, a rollback undoes them, and it does not matter where transactions end.
+          def mergeable?(map)
+            own = definition(map) if known?(map)
+            own&.engine == 'InnoDB' && own&.type == 'BASE TABLE' && !mismatch(map)
           end
 
           # Why the logged rows do not fit, or nil.
