@@ -5,6 +5,7 @@ require 'time'
 require_relative '../mariadb/release'
 require_relative 'error'
 require_relative 'rehearsal_result'
+require_relative 'time_zone'
 
 module PuppetX
   module Galera
@@ -131,7 +132,7 @@ module PuppetX
         # Arguments for a private server on the unpacked data. Without its grant tables it does not read mysql.plugin.
         def server_options
           settings.slice(*SETTINGS).map { |name, value| "--#{name.tr('_', '-')}=#{value}" } +
-            plugins.map { |plugin| "--plugin-load-add=#{plugin}" }
+            plugins.map { |plugin| "--plugin-load-add=#{plugin}" } + [TimeZone::OPTION]
         end
 
         def to_h

@@ -4,7 +4,9 @@ require_relative '../mariadb/private_login'
 require_relative '../mariadb/private_server'
 require_relative '../mariadb/sql'
 require_relative 'logs/replay'
+require_relative 'moved_tables'
 require_relative 'sizing'
+require_relative 'time_zone'
 require_relative 'unpacking'
 require_relative '../system/disk'
 
@@ -43,7 +45,7 @@ module PuppetX
 
         # Arguments for a private server on that directory.
         def server_options(directory)
-          Snapshot::PrivateServer.beside(directory) + @target.backup.server_options +
+          Snapshot::PrivateServer.beside(directory) + @target.backup.server_options + [*@zone_option] +
             (plugin_lists.flatten.uniq - @target.backup.plugins).map { |plugin| "--plugin-load-add=#{plugin}" }
         end
 
@@ -56,13 +58,21 @@ module PuppetX
           options += sizing.replay_options(@target.log_bytes, Disk.room(directory)) if legs.any?
           Snapshot::PrivateServer.run(directory, user: @user, options: options) do |socket, pid|
             login.open(socket, Command::Stall.new(Snapshot::PrivateServer::STALL_SECONDS, [pid])) do |session|
-              replay(directory, session, pid) if legs.any?
-              record_plugins(session) if plugin_lists.uniq.size > 1
+              bring_up_to_date(directory, session, pid)
               yield session if block_given?
             end
             @progress.call('writing the data to disk')
           end
           Disk.sync(directory)
+        end
+
+        def bring_up_to_date(directory, session, pid)
+          zone = TimeZone.new(Server.new(@repository.config.service))
+          zone.adopt(session)
+          MovedTables.rebuild(session, @progress)
+          replay(directory, session, pid) if @target.legs.any?
+          @zone_option = zone.adopt(session) # the logs may have brought it
+          record_plugins(session) if plugin_lists.uniq.size > 1
         end
 
         def sizing

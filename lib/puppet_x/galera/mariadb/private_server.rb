@@ -16,6 +16,9 @@ module PuppetX
       # in a directory that only root and the database's account can enter. It reads the machine's configuration, since
       # InnoDB's files depend on it, and overrides what would let anybody in or anything out. It dies with this process.
       class PrivateServer
+        # The server has ended by itself: it has crashed, or cannot run on this data with these settings.
+        class Died < Puppet::Error; end
+
         POLL = 0.02
         STALL_SECONDS = 600
         EXIT_SECONDS = 0.5
@@ -65,8 +68,9 @@ module PuppetX
               result = yield server.socket, server.pid
               server.stop(stop_timeout)
               result
-            rescue Puppet::Error
+            rescue Puppet::Error => e
               server.check_not_killed
+              server.check_alive(e) unless e.is_a?(Died)
               raise
             ensure
               server.kill
@@ -89,7 +93,7 @@ module PuppetX
         def start
           @waiter = Process.detach(@files.open(@log, File::WRONLY | File::CREAT) { |log| spawn_server(log) })
           wait('start', STALL_SECONDS) { File.socket?(socket) }
-          raise Puppet::Error, "the temporary mariadbd did not start:\n#{last_words}" unless @waiter.alive?
+          raise Died, "the temporary mariadbd did not start:\n#{last_words}" unless @waiter.alive?
         end
 
         def pid
@@ -103,12 +107,19 @@ module PuppetX
           raise Puppet::Error, "the temporary mariadbd was killed: #{SpareMemory::ADVICE}"
         end
 
+        # +error+: what a client has seen.
+        def check_alive(error)
+          return if @waiter.nil? || @waiter.alive?
+
+          raise Died, "the temporary mariadbd has ended (#{error.message}):\n#{last_words}"
+        end
+
         def stop(timeout)
           signal('TERM')
           wait('shutdown', timeout) { false }
           return if @waiter.value.success?
 
-          raise Puppet::Error, "the temporary mariadbd did not stop cleanly:\n#{last_words}"
+          raise Died, "the temporary mariadbd did not stop cleanly:\n#{last_words}"
         end
 
         def kill

@@ -22,7 +22,7 @@ module PuppetX
                        --slave-sql-verify-checksum=ON --loose-slave-max-statement-time=0 --skip-symbolic-links
                        --slave-max-allowed-packet=1G --innodb-strict-mode=OFF --innodb-force-primary-key=OFF
                        --loose-simple-password-check=OFF --loose-cracklib-password-check=OFF
-                       --loose-password-reuse-check=OFF].freeze
+                       --loose-password-reuse-check=OFF --secure-timestamp=NO].freeze
           FILTERS = 'SELECT VARIABLE_NAME FROM information_schema.GLOBAL_VARIABLES ' \
                     "WHERE VARIABLE_NAME RLIKE '^REPLICATE_.*_(DB|TABLE)$'"
           # A DROP is logged without an error even if one of its tables, sequences or views did not exist. A server that
@@ -32,6 +32,9 @@ module PuppetX
           # Each member creates the watcher's accounts outside of its log, so a backup may lack them.
           NO_SUCH_ACCOUNT = [1133, 1141, 1269, 1396].freeze
           OWN_ACCOUNT = /\b(?:TO|FROM|USER)\s+['"`]?galera_(?:probe|watch)(?![\w$.-])[^,]*\z/i.freeze
+          # Galera's applier ignores DDL that fails. These errors occur there if a statement needs what only its own
+          # session or member has: a temporary or unreplicated table, or CURRENT_USER and the roles granted to it.
+          ONLY_AT_ORIGIN = [1017, 1133, 1146, 1959, 1961, 1962].freeze
           STALL_SECONDS = 600
           SHORTEST_POLL = 0.002
           LONGEST_POLL = 0.1
@@ -42,7 +45,8 @@ module PuppetX
           ERROR = 18
 
           # +server+: the member's own, whose option files the private one has read. +pid+: of the private one.
-          def initialize(session, server, pid)
+          def initialize(session, server, pid, history)
+            @history = history
             @pid = pid
             @session = session
             @gtid_position = session.query('SELECT QUOTE(@@gtid_slave_pos)').join
@@ -76,7 +80,7 @@ module PuppetX
               count = applied(log, status)
               error = status.fetch(ERROR).to_i
               break if count == log.positions.size && error.zero?
-              return [count, error] unless harmless?(error, log.group(count))
+              return [count, error] unless harmless?(error, log.group(count), log.positions[count])
 
               @session.query('SET GLOBAL sql_slave_skip_counter = 1')
               resume(log)
@@ -123,8 +127,9 @@ module PuppetX
             raise Error.new("the replay has made no progress for #{STALL_SECONDS} s", 'check the disk, and try again')
           end
 
-          def harmless?(error, group)
+          def harmless?(error, group, positions)
             return false unless group&.standalone
+            return true if ONLY_AT_ORIGIN.include?(error) && @history.unlogged?(positions.first.seqno, group.digest)
             return OWN_ACCOUNT.match?(group.query.to_s.b) if NO_SUCH_ACCOUNT.include?(error)
 
             NO_SUCH_OBJECT.include?(error) && StatementText.of(group.query.to_s).match?(/\A(DROP|GRANT) /i)

@@ -14,6 +14,8 @@ module PuppetX
         class Chain
           # The last transaction, or nil after a break.
           attr_reader :seqno, :stamp
+          # Those after it
+          attr_reader :statements
 
           # +saved+: what to_a returned directly after a transaction.
           def initialize(saved = [])

@@ -4,6 +4,7 @@ require_relative 'binlog'
 require_relative 'chain'
 require_relative 'history'
 require_relative 'segment_writer'
+require_relative 'side_effect'
 
 module PuppetX
   module Galera
@@ -57,7 +58,7 @@ module PuppetX
 
           # Whether something has happened that only a further transaction can bring into a segment.
           def needs_marker?(state)
-            seqno.to_i < state.seqno || @writer.local.ddl_waits?
+            seqno.to_i < state.seqno || @writer.local.waiting?
           end
 
           # Starts again if the server now logs to another place.
@@ -209,10 +210,22 @@ module PuppetX
           def add(group, sighting)
             return interrupt if group.incident
             return if group.phase && !join_phases(group)
-            return @writer.local.add(group) if group.domain == @context.local_domain
+            return add_local(group, sighting) if group.domain == @context.local_domain
+
+            @side_effect = SideEffect.of(group, @file)
             return @chain.add_statement(group, @writer.add_statement(@file, group, sighting)) unless group.seqno
 
             add_transaction(group, sighting)
+          end
+
+          # DDL takes the place of its side effect, which its replay has, too.
+          def add_local(group, sighting)
+            count = @chain.statements.size
+            return @writer.local.add(group, @file, count) unless count.positive? && @side_effect&.of?(group)
+
+            @chain.statements[-1] = @writer.replace_statement(@file, group, sighting)
+            @side_effect.sequences.each { |row| @writer.local.reservations.add(row, count) }
+            @side_effect = nil
           end
 
           # Only the start of a two-phase ALTER has the cluster's GTID, and only its commit has an effect. The other

@@ -43,6 +43,12 @@ module PuppetX
             @invokers[digest.to_s]
           end
 
+          # Whether a member has received a statement that follows this transaction, and has not logged it.
+          def unlogged?(seqno, digest)
+            runs = segments.filter_map { |segment| segment.run_above(seqno) }.select { |run| run.after == seqno }
+            runs.map { |run| run.statements.map(&:digest).count(digest) }.uniq.size > 1
+          end
+
           # The paths of the missing files with transactions above +seqno+
           def lost(seqno)
             segments.select { |segment| segment.last_seqno > seqno }.filter_map(&:lost)

@@ -1,5 +1,7 @@
 # frozen_string_literal: true
 
+require_relative 'reservations'
+require_relative 'sequence_row'
 require_relative 'statement_text'
 
 module PuppetX
@@ -16,32 +18,42 @@ module PuppetX
                        (CREATE|ALTER|DROP|RENAME)(\ OR\ REPLACE)?(\ DEFINER\ ?=\ ?\S+)?\ (TEMPORARY|USER|ROLE|EVENT)|
                        ALTER\ TABLE\ \S+\ (ANALYZE|OPTIMIZE|REPAIR|REBUILD)\ PARTITION|DROP\ TRIGGER)\b/xi.freeze
 
+          attr_reader :reservations
+
           def initialize
             @count = 0
             @tables = []
             @ddl = []
             @unplaced = []
+            @reservations = Reservations.new
           end
 
-          def add(group)
+          # +statements+: how many replicated ones have followed the last transaction.
+          def add(group, file, statements)
+            sequences = SequenceRow.in(group, file).each { |row| @reservations.add(row, statements) }
+            tables = group.maps.map { |map, _, _| map.name } - sequences.map { |row| row.map.name }
+            return if sequences.any? && tables.empty?
+
             @count += 1
-            @tables = (@tables | group.maps.map { |map, _, _| map.name }).first(MAX_TABLES)
+            @tables = (@tables | tables).first(MAX_TABLES)
             return unless group.standalone
 
             text = StatementText.of(group.query.to_s.sub(SETTINGS, ''))
             @unplaced << text unless text.match?(HARMLESS) || @unplaced.size >= MAX_DDL
           end
 
-          def ddl_waits?
-            @unplaced.any?
+          def waiting?
+            @unplaced.any? || @reservations.waiting?
           end
 
-          # DDL belongs to the segment of the next transaction. +seqno+: the one before that.
-          def place_after(seqno)
-            @unplaced.each { |text| @ddl << [seqno, text] }.clear
+          # DDL and reservations belong to the segment of the next transaction, which is in this Run.
+          def place_before(run)
+            @unplaced.each { |text| @ddl << [run.after || (run.low - 1), text] }.clear
+            @reservations.place_before(run)
           end
 
           def move_to(segment)
+            segment.reservations = @reservations.take
             segment.local = @count
             segment.local_tables = @tables.shift(@tables.size) if @tables.any?
             segment.local_ddl = @ddl.shift(@ddl.size) if @ddl.any?

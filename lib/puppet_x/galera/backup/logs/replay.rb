@@ -9,6 +9,8 @@ require_relative 'applier'
 require_relative 'invoker'
 require_relative 'leg_reader'
 require_relative 'merger'
+require_relative 'sequences'
+require_relative 'statement_settings'
 require_relative 'table_check'
 
 module PuppetX
@@ -47,10 +49,14 @@ module PuppetX
           # +session+: a private Session. +pid+: of its server.
           def call(session, pid)
             @forecast = Forecast.new
-            @applier = Applier.new(session, Server.new(@config.service), pid)
+            @applier = Applier.new(session, Server.new(@config.service), pid, @target.history)
             @tables = TableCheck.new(session)
+            @settings = StatementSettings.new(session)
+            @sequences = Sequences.new(session, @target.history, @target.legs.first.from, @skipped_tables)
             batches(@target.legs).each { |legs| replay(legs) }
             apply
+            @sequences.advance(@target.legs.last.to) { apply }
+            @settings.reset
             check_completion
             @applier.finish
           end
@@ -88,6 +94,7 @@ module PuppetX
 
           # The rows of CREATE TABLE … SELECT come with their table.
           def add(group, file, positions)
+            prepare_ddl(group, file, positions.first) if group.ddl
             ignored = group.maps.select { |map, _| skip?(map) || !(group.ddl || applicable?(map, positions)) }
             log_for(group).add(group, positions) do
               group.standalone ? @log.write(with_invoker(group, file)) : copy(group, file, ignored)
@@ -106,6 +113,12 @@ module PuppetX
           def log_for(group)
             hand_over if @log && !room_for?(group)
             @log || (@log = RelayLog.new(@directory, @files))
+          end
+
+          def prepare_ddl(group, file, position)
+            @sequences.advance(position) { apply }
+            invoker = Invoker.new(with_invoker(group, file)).account if group.standalone
+            @settings.prepare(group.query.to_s, invoker) { apply }
           end
 
           def room_for?(group)

@@ -58,6 +58,7 @@ module PuppetX
         # local::         how many writes it leaves out because they were not replicated
         # local_tables::  some of the tables of these writes, or nil
         # local_ddl::     [seqno, text] of DDL that was not replicated, and came after that transaction; or nil
+        # reservations::  see Reservations; or nil
         # plugins::       the rows of mysql.plugin at its end, each as NAME=LIBRARY; nil if they are not known
         # invokers::      by the digest of a statement, the account of its Invoker; or nil
         # accounts_changed:: true if accounts or servers may have changed during it
@@ -68,7 +69,7 @@ module PuppetX
         # file::          the member's binary log in which it ends
         Segment = Struct.new(:name, :member, :state_uuid, :since, :closed, :bytes, :runs, :after_stamp, :marks,
                              :local, :resumed, :start, :file, :local_tables, :local_ddl, :plugins, :invokers, :lost,
-                             :accounts_changed, :without_charset, keyword_init: true) do
+                             :accounts_changed, :without_charset, :reservations, keyword_init: true) do
           def self.from_h(hash)
             @places ||= members.map(&:to_s).each_with_index.to_h
             segment = new

@@ -40,12 +40,18 @@ module PuppetX
             Statement.new(group.digest, *sighting, File.basename(file.path), group.stop, schema, text)
           end
 
+          # The same, instead of the last one
+          def replace_statement(file, group, sighting)
+            @held.pop
+            add_statement(file, group, sighting)
+          end
+
           # +run+: see Chain#add_transaction. A block gives more fields of the Segment, if this begins a new one.
           def add_transaction(file, group, run, sighting)
             open_segment(sighting.first, yield) unless @segment
             @held.last(run.statements.size).each { |statement, events| write_statement(statement, events) }
             @held.clear
-            @local.place_after(run.after || (run.low - 1))
+            @local.place_before(run)
             copy(file, group)
             index(run)
             mark(run.high, sighting)

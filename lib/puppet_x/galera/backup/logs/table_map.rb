@@ -14,7 +14,7 @@ module PuppetX
           LENGTH_BYTES = { 252 => 2, 253 => 3, 254 => 8 }.freeze
 
           # +columns+: their number, with hidden ones. +names+: nil unless binlog_row_metadata was FULL.
-          attr_reader :schema, :table, :columns, :names
+          attr_reader :schema, :table, :columns, :types, :names
 
           # +body+: the event after its PREFIX, without the checksum.
           def initialize(body)
@@ -22,7 +22,8 @@ module PuppetX
             @offset = 0
             @schema = read_name
             @table = read_name
-            @columns = read_field.bytesize
+            @types = read_field
+            @columns = types.bytesize
             read_field # the parameters of the columns' types
             read((columns + 7) / 8) # which columns can be NULL
             @names = read_column_names
