@@ -10,7 +10,7 @@ module PuppetX
       # A table with DATA DIRECTORY is restored into the data directory, while InnoDB's dictionary still says that it is
       # elsewhere. The server crashes when it rebuilds such a table in place. Only a copy clears that flag.
       module MovedTables
-        # InnoDB encodes names like those of files. Partitions have a suffix; full-text indexes have tables of their own.
+        # InnoDB encodes names like file names. Partitions have a suffix; full-text indexes have tables of their own.
         NAMES = <<~SQL
           SELECT DISTINCT HEX(CONVERT(CONVERT(BINARY SUBSTRING_INDEX(NAME, '/', 1) USING filename) USING utf8mb4)),
             HEX(CONVERT(CONVERT(BINARY REGEXP_SUBSTR(NAME, '(?<=/)[^#]+') USING filename) USING utf8mb4))

@@ -11,9 +11,9 @@ module PuppetX
         # reservation can be applied late or twice, as long as no DDL on its sequence comes between.
         class Sequences
           KIND = ["SELECT 1 FROM information_schema.TABLES WHERE %s AND TABLE_TYPE = 'SEQUENCE'",
-                  "SELECT COLUMN_TYPE FROM information_schema.COLUMNS WHERE %s AND ORDINAL_POSITION = 1"].freeze
+                  'SELECT COLUMN_TYPE FROM information_schema.COLUMNS WHERE %s AND ORDINAL_POSITION = 1'].freeze
 
-          # +origin+: the Position of the server's data. It lacks earlier reservations, too, if another member made them.
+          # +origin+: the Position of the server's data. It lacks earlier reservations, too, if they are not its own.
           def initialize(session, history, origin, skipped_tables)
             @session = session
             @history = history
