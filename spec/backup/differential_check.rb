@@ -3,7 +3,6 @@
 # Run by tools/test-backup: random statements on a real cluster, and restores that must equal its dumps.
 # GALERA_SEEDS=7,20-30 chooses the seeds. What a failure leaves is kept in build/differential.
 require_relative '../support/archived_cluster'
-require 'puppet_x/galera/backup/contents'
 require_relative 'differential/dump'
 require_relative 'differential/generator'
 
@@ -54,7 +53,7 @@ RSpec.describe 'a restore after random statements' do
   define_method(:take_snapshot) do
     seqno = cluster.mark
     servers = cluster.members.values.map(&:server)
-    contents = PuppetX::Galera::Session.open(servers.last) { |session| backup::Contents.new(session, quiet) }
+    contents = cluster.contents('db2')
     snapshot.new(seqno, servers.map { |server| Differential::Dump.of(server.socket) }, contents, hazards.dup)
   end
 

@@ -2,6 +2,7 @@
 
 # Run by tools/test-backup: rehearsals with real servers, and what they put into the status.
 require_relative '../support/archived_cluster'
+require_relative '../support/planted_differences'
 require 'puppet_x/galera/backup/estimate'
 require 'puppet_x/galera/backup/rehearsal_run'
 
@@ -70,6 +71,42 @@ RSpec.describe PuppetX::Galera::Backup::RehearsalRun do
     expect(cluster.target('until_seqno' => position).to_h['notes']).to match([/rehearsal.*failed.*`orders`/])
     expect(cluster.target.to_h['notes']).to eq([])
     next_backup
+    expect(reported_problem).to be_nil
+  end
+
+  it 'names each object that was changed behind the log, and none before' do
+    cluster.sql(PlantedDifferences::SETUP)
+    next_backup
+    expect(reported_problem).to be_nil
+    cluster.everywhere("SET wsrep_on = OFF, sql_log_bin = 0; #{PlantedDifferences::CHANGES}")
+    next_backup
+    stub_const("#{logs}::Omissions::SHOWN", 100)
+    stub_const("#{ArchivedCluster::BACKUP}::Rehearsal::MAX_PROBLEM", 10_000)
+    named = reported_problem.delete_prefix('after the replay ').split(', ').map { |text| text[/.*`/] }
+    expect(named).to match_array(PlantedDifferences::NAMES)
+  ensure
+    cluster.sql(PlantedDifferences::CLEANUP)
+  end
+
+  it 'reports the sequences that are behind, in either direction' do
+    cluster.sql('CREATE SEQUENCE up INCREMENT BY 0; CREATE SEQUENCE down INCREMENT BY -1 NOCACHE; ' \
+                'CREATE SEQUENCE sound INCREMENT BY 0; DO NEXTVAL(sound)')
+    cluster.everywhere('SET wsrep_on = OFF, sql_log_bin = 0; DO NEXTVAL(up), NEXTVAL(down)')
+    next_backup
+    expect(reported_problem).to eq('after the replay `shop`.`down` would give out used numbers again, ' \
+                                   '`shop`.`up` would give out used numbers again')
+  end
+
+  it 'passes if a transaction that is open during the backup has drawn from a sequence' do
+    cluster.sql('CREATE SEQUENCE numbers START WITH 5 NOCACHE')
+    cluster.mark
+    PuppetX::Galera::Session.open(cluster.members['db2'].server) do |client|
+      client.query('BEGIN', 'INSERT INTO shop.orders VALUES (NEXTVAL(shop.numbers), 1)')
+      cluster.back_up(on: 'db2')
+      client.query('COMMIT')
+    end
+    cluster.archive
+    expect(ArchivedCluster::BACKUP::BusySequences).to receive(:new).and_call_original
     expect(reported_problem).to be_nil
   end
 

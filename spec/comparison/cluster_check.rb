@@ -4,6 +4,7 @@
 require 'puppet'
 require 'securerandom'
 require_relative '../../lib/puppet_x/galera/comparison/comparison'
+require_relative '../support/planted_differences'
 require_relative 'private_cluster'
 
 RSpec.describe PuppetX::Galera::Comparison do
@@ -151,7 +152,7 @@ RSpec.describe PuppetX::Galera::Comparison do
                 'CREATE TABLE history (a INT PRIMARY KEY) WITH SYSTEM VERSIONING; ' \
                 'CREATE TABLE parts (a INT PRIMARY KEY) PARTITION BY HASH (a) PARTITIONS 3; ' \
                 'INSERT INTO computed (a) VALUES (1); INSERT INTO history VALUES (1); INSERT INTO parts VALUES (1)')
-    cluster.local('db3', "ALTER TABLE shop.accounts FORCE, ROW_FORMAT = REDUNDANT; SET GLOBAL time_zone = '+05:00'; " \
+    cluster.local('db3', "ALTER TABLE shop.accounts FORCE, AUTO_INCREMENT = 900; SET GLOBAL time_zone = '+05:00'; " \
                          "SET GLOBAL sql_mode = 'ORACLE,PAD_CHAR_TO_FULL_LENGTH'")
     expect(compare).to include('tables' => subtle.size + 5, 'differences' => [], 'unchecked' => [])
     subtle.each { |table, (_, _, change)| cluster.local('db3', "UPDATE shop.#{table} #{change}") }
@@ -182,6 +183,30 @@ RSpec.describe PuppetX::Galera::Comparison do
     expect(result['unchecked']).to match([/\A`shop`.`lost` cannot be read on db3 \(error \d+\)/])
   ensure
     cluster.sql('DROP DATABASE IF EXISTS own')
+  end
+
+  context 'with objects of all kinds' do
+    before { cluster.sql("USE shop; #{PlantedDifferences::SETUP}") }
+    after { cluster.sql(PlantedDifferences::CLEANUP) }
+
+    it 'names each that one member has changed, and none before' do
+      expect(compare).to include('differences' => [], 'unchecked' => [], 'notes' => [])
+      cluster.local('db2', "USE shop; #{PlantedDifferences::CHANGES}")
+      expect(compare['differences'].map { |text| text[/\A(.*`) has .* on db2 /, 1] })
+        .to match_array(PlantedDifferences::NAMES)
+    end
+
+    it 'compares columns, indexes and rows with a member of release 0.4.0' do
+      cluster.local('db2', 'UPDATE shop.accounts SET amount = 1')
+      program = 'g = PuppetX::Galera; server = g::Server.new(command: Struct.new(:options).new([ARGV[0]])); ' \
+                "puts g::Comparison.new(server, proc {}, id: ARGV[1], member: 'db3', members: ARGV[2..]).call.to_json"
+      parts = %w[db1 db2].map { |name| launch(name) }
+      out, = Open3.capture2('ruby', '-Ibuild/comparison-0.4.0/lib', '-rpuppet', '-rpuppet_x/galera/mariadb/server',
+                            '-rpuppet_x/galera/comparison/comparison', '-e', program, '--',
+                            "--socket=#{cluster.server('db3').socket}", id, *names)
+      expect(JSON.parse(out)).to include('differences' => [/`accounts` has other rows on db2/], 'unchecked' => [])
+      expect(parts.map { |one| one.value.last }).to all(match(JSON.parse(out).merge('notes' => [/\Aonly columns/])))
+    end
   end
 
   context 'with DDL' do

@@ -4,6 +4,7 @@ $LOAD_PATH.unshift(File.expand_path('../../lib', __dir__))
 require 'puppet'
 require 'timeout'
 require 'puppet_x/galera/backup/archiver'
+require 'puppet_x/galera/backup/contents'
 require 'puppet_x/galera/backup/preparation'
 require 'puppet_x/galera/backup/run'
 require 'puppet_x/galera/backup/target'
@@ -113,6 +114,11 @@ class ArchivedCluster
     BACKUP::Preparation.new(repository, target, QUIET).examine(RESTORED, &block)
   ensure
     FileUtils.rm_rf(RESTORED)
+  end
+
+  def contents(name)
+    session = PuppetX::Galera::Session.new(members[name].server, raw: false)
+    session.until_closed { BACKUP::Contents.new(session, QUIET) }
   end
 
   def whole?

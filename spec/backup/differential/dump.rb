@@ -11,12 +11,15 @@ module Differential
     # These differ between the members of any cluster.
     OWN = / AUTO_INCREMENT=\d+|(?<=PRESERVE )(ENABLE|DISABLE ON SLAVE|DISABLE)/.freeze
 
-    # How often each line occurs. A RENAME that fails still quotes the table's name in its triggers.
-    def self.of(socket)
-      out, errors, status = Open3.capture3('mariadb-dump', *OPTIONS, "--socket=#{socket}")
-      raise errors unless status.success?
+    # How often each line occurs in each schema. A RENAME that fails still quotes a table's name in its triggers.
+    # +force+: it goes on after an object that it cannot read.
+    def self.of(socket, force: false)
+      out, errors, status = Open3.capture3('mariadb-dump', *OPTIONS, *('--force' if force), "--socket=#{socket}")
+      raise errors unless status.success? || (force && out.include?('CREATE DATABASE'))
 
-      out.scrub.gsub(OWN, '').gsub(/ TRIGGER .*/) { |text| text.delete('`"') }.lines(chomp: true).tally
+      lines = out.scrub.gsub(OWN, '').gsub(/ TRIGGER .*/) { |text| text.delete('`"') }.lines(chomp: true)
+      schema = 'mysql'
+      lines.map { |line| "#{schema = line[/\A(?:USE|CREATE DATABASE) .*?`(.*?)`/, 1] || schema}: #{line}" }.tally
     end
 
     # The lines in which +restored+ agrees with no member.

@@ -35,8 +35,9 @@ module PuppetX
 
         def compare
           member, members = @request.values_at('member', 'members')
-          found = Comparison.new(server, @progress, id: @id, member: member, members: members).call do |tally|
-            Comparison::Findings.new.record(tally.findings_of(member), tally.pending)
+          comparison = Comparison.new(server, @progress, id: @id, member: member, members: members)
+          found = comparison.call do |tally, outline_only|
+            Comparison::Findings.new.record(tally.findings_of(member), tally.pending, outline_only: outline_only)
           end
           lists = found.slice('differences', 'unchecked')
           lists.values.flatten.each { |text| Puppet.notice(text) }

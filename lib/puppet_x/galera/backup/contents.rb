@@ -1,78 +1,67 @@
 # frozen_string_literal: true
 
-require_relative '../mariadb/catalog'
+require_relative '../mariadb/description'
+require_relative 'counters'
 
 module PuppetX
   module Galera
     module Backup
-      # Digests of what Galera replicates of users' schemas, read from a private server: InnoDB tables with their rows,
-      # foreign keys, views, routines, triggers and events; and accounts.
+      # The Comparison::Description of a server without writes, with the checksums of its rows and its Counters.
       class Contents
-        # The watcher's accounts are each member's own. So are the times of changes, and the salts of passwords.
-        ACCOUNTS = <<~SQL
-          * FROM (SELECT user, host, JSON_VALUE(priv, '$.access') FROM mysql.global_priv
-            UNION ALL SELECT user, host, CONCAT(role, admin_option) FROM mysql.roles_mapping
-            UNION ALL SELECT user, host, CONCAT(db, table_name, table_priv, column_priv) FROM mysql.tables_priv
-            UNION ALL SELECT user, host, CONCAT(db, select_priv, insert_priv, update_priv, delete_priv, create_priv,
-              drop_priv, alter_priv, grant_priv, execute_priv) FROM mysql.db) AS grants
-            WHERE user NOT IN ('galera_probe', 'galera_watch')
-        SQL
-        # Each gives the schema, the name and a text. A server that starts may drop an event that has an end.
-        OBJECTS = {
-          'account' => ACCOUNTS,
-          'view' => 'TABLE_SCHEMA, TABLE_NAME, VIEW_DEFINITION FROM information_schema.VIEWS',
-          'routine' => 'db, name, CONCAT(type, param_list, body) FROM mysql.proc',
-          'event' => 'db, name, body FROM mysql.event WHERE execute_at IS NULL AND ends IS NULL',
-          'trigger' => 'TRIGGER_SCHEMA, TRIGGER_NAME, ACTION_STATEMENT FROM information_schema.TRIGGERS',
-          'a foreign key of' => 'CONSTRAINT_SCHEMA, TABLE_NAME, CONCAT(REFERENCED_TABLE_NAME, UPDATE_RULE, ' \
-                                'DELETE_RULE) FROM information_schema.REFERENTIAL_CONSTRAINTS'
-        }.freeze
-
-        # Both by name. +rows+: their number, and the sum of their hashes.
+        # Both by key. +rows+: their number and the sum of their hashes, or 'error' and its number.
         attr_reader :definitions, :rows
+        attr_reader :counters
 
+        # +session+ must escape its values, as that of a private server does.
         def initialize(session, progress)
-          tables = Comparison::Catalog.read_in(session).values.select { |table| [nil, 'InnoDB'].include?(table.engine) }
-          @definitions = tables.to_h { |table| [Comparison::Table.name_of(table.key), table.summary.to_s] }
-          OBJECTS.each { |kind, source| @definitions.update(objects(session, kind, source)) }
-          @rows = checksums(session, tables.select(&:rows?), progress)
+          entries = Comparison::Description.read_in(session) { progress.call('reading the definitions') }
+          tables = entries.values.grep(Comparison::Table)
+          @definitions = entries.transform_values(&:summary)
+          @rows = checksums(session, tables.select { |table| table.rows? && table.replicated? }, progress)
+          @counters = Counters.new(session, tables)
         end
 
-        # How this differs from the +expected+ Contents, one phrase for each object.
-        def differences(expected)
-          (definitions.keys | expected.definitions.keys).sort.filter_map do |name|
-            next "#{name} is missing" unless definitions.key?(name)
-            next "#{name} should not exist" unless expected.definitions.key?(name)
-            next "#{name} has another definition" if definitions[name] != expected.definitions[name]
+        # Of users, whose rows were read
+        def table_count
+          rows.count { |key, found| Comparison::Description.outline?(key) && found.first != 'error' }
+        end
 
-            row_difference(name, rows.fetch(name, []), expected.rows.fetch(name, []))
+        # How this differs from the +expected+ Contents, one phrase for each object. The block gets the keys of the
+        # sequences that are behind, and returns those that may be.
+        def differences(expected)
+          behind = counters.behind(expected.counters)
+          late = behind & counters.sequences.keys
+          behind -= yield(late) if block_given? && late.any?
+          found = (definitions.keys | expected.definitions.keys).sort.filter_map do |key|
+            text = difference(key, expected) || ('would give out used numbers again' if behind.include?(key))
+            [key, "#{Comparison::Table.name_of(key)} #{text}"] if text
           end
+          found.uniq { |key, _| Comparison::Table.object_of(key.to_s) }.map { |pair| pair.fetch(1) }
         end
 
         private
 
-        def objects(session, kind, source)
-          found = session.query(<<~SQL)
-            WITH objects (db, name, body) AS (SELECT #{source})
-            SELECT CONCAT(HEX(db), '.', HEX(name)), SUM(CRC32(body)) FROM objects
-            WHERE #{format(Comparison::Catalog::OF_USERS, schema: 'db')} GROUP BY 1
-          SQL
-          found.to_h { |row| ["#{kind} #{Comparison::Table.name_of(row.fetch(0))}", row.fetch(1)] }
-        end
-
         def checksums(session, tables, progress)
           tables.each_with_index.to_h do |table, index|
-            query = "EXECUTE IMMEDIATE #{Sql.text(table.checksum_query)}"
-            found = session.query(query) { progress.call("read #{index} of #{tables.size} tables") }
-            [Comparison::Table.name_of(table.key), found.fetch(0)]
+            query = Sql.guarded(table.checksum_query)
+            [table.key, session.query(query) { progress.call("read #{index} of #{tables.size} tables") }.fetch(0)]
           end
         end
 
-        def row_difference(name, found, expected)
-          return if found == expected
-          return "#{name} has other values" if found.first == expected.first
+        def difference(key, expected)
+          return 'is missing' unless definitions.key?(key)
+          return 'should not exist' unless expected.definitions.key?(key)
+          return Comparison::Table.difference_of(key) if definitions[key] != expected.definitions[key]
 
-          "#{name} has #{found.first} rows instead of #{expected.first}"
+          row_difference(rows.fetch(key, []), expected.rows.fetch(key, []))
+        end
+
+        def row_difference(found, expected)
+          return if found == expected
+          return "cannot be read (error #{found.last})" if found.first == 'error'
+          return "cannot be read in the later backup (error #{expected.last})" if expected.first == 'error'
+
+          found.first == expected.first ? 'has other values' : "has #{found.first} rows instead of #{expected.first}"
         end
       end
     end

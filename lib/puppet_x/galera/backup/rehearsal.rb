@@ -3,6 +3,7 @@
 require 'json'
 require_relative '../system/account_files'
 require_relative '../system/command'
+require_relative 'busy_sequences'
 require_relative 'contents'
 require_relative 'preparation'
 require_relative 'rehearsal_result'
@@ -71,8 +72,10 @@ module PuppetX
             result.replay_seconds = preparation.replay_seconds
           end
           expected = contents(Target.resolve(@repository, 'backup' => @to.id), progress)
-          result.tables = expected.rows.size
-          differences = replayed.differences(expected)
+          result.tables = expected.table_count
+          differences = replayed.differences(expected) do |sequences|
+            BusySequences.new(@repository, @to, progress).among(sequences)
+          end
           "after the replay #{Logs::Omissions.list(differences)}" if differences.any?
         rescue Logs::Replay::Failed, Damaged => e
           return e.text if @repository.backups.map(&:id).include?(@from.id)

@@ -54,11 +54,12 @@ module PuppetX
 
       def self.compare_text(result)
         return unfinished_text(result) unless result['finished']
-        return "all members have the same rows in #{result['tables']} tables" if result['health'] == 'healthy'
 
-        count = result['more']
+        same = "all members have the same rows in #{result['tables']} tables" if result['health'] == 'healthy'
+        count = result['more'].to_i
         more = "and #{count} more: see 'journalctl -u galera-job-compare' on a member" if count.positive?
-        [*result['differences'], *result['unchecked'], *more].map { |line| Plan::Table.printable(line) }.join("\n")
+        [*same, *result['differences'], *result['unchecked'], *more, *result['notes']]
+          .map { |line| Plan::Table.printable(line) }.join("\n")
       end
 
       def self.unfinished_text(result)

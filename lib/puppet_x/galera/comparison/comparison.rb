@@ -2,7 +2,7 @@
 
 require_relative '../system/command'
 require_relative 'barrier'
-require_relative '../mariadb/catalog'
+require_relative '../mariadb/description'
 require_relative 'exchange'
 require_relative 'scan'
 require_relative '../mariadb/session'
@@ -10,7 +10,7 @@ require_relative 'tally'
 
 module PuppetX
   module Galera
-    # Checks that all members have the same rows, while they take writes. It runs on all of them at about the same time.
+    # Checks that all members have the same data, while they take writes. It runs on all of them at about the same time.
     #
     # In each round, the members take a snapshot at the same seqno (Barrier), compute checksums in it (Scan), and send
     # them to each other through a replicated table (Exchange). Each then comes to the same result (Tally). Later rounds
@@ -21,6 +21,8 @@ module PuppetX
       Limits = Struct.new(:start, :silence, :gate, keyword_init: true)
       LIMITS = Limits.new(start: 180, silence: 60, gate: 10).freeze
       BARRIER_ATTEMPTS = 5
+      OUTLINE_NOTE = 'only columns, indexes and rows were compared, because the members have different versions of ' \
+                     'MariaDB or of this module'
 
       # +id+ names this comparison, and +members+ all who take part, among them +member+.
       def initialize(server, progress, id:, member:, members:)
@@ -30,16 +32,17 @@ module PuppetX
         @barrier = Barrier.new(server, @exchange, LIMITS.gate)
       end
 
-      # {'tables' => how many were compared, 'differences' => texts, 'unchecked' => texts, 'seqno' => of round 1}.
-      # Yields the finished Tally.
+      # {'tables' => how many were compared, 'differences' => texts, 'unchecked' => texts, 'seqno' => of round 1,
+      # 'notes' => texts}. Yields the finished Tally, and whether it has only the outline of the Description.
       def call
         check_server
         @exchange.open(->(names) { report("waiting for #{names.join(', ')}") }) do
+          @exchange.post('format', [Description::FORMAT, @server.status.version.to_s[/[\d.]+/]])
           tally = Tally.new
           seqnos = []
           seqnos << round(seqnos.size + 1, tally) until tally.finished?
-          yield tally if block_given?
-          tally.to_h.merge('seqno' => seqnos.first)
+          yield tally, outline_only? if block_given?
+          tally.to_h.merge('seqno' => seqnos.first, 'notes' => outline_only? ? [OUTLINE_NOTE] : [])
         end
       end
 
@@ -59,17 +62,29 @@ module PuppetX
 
       def round(number, tally)
         before = catalog
-        keys = tally.pending || before.keys
         seqno, checksums = Session.open(@server) do |session|
           session.query(Scan::SETTINGS)
-          [snapshot(session, number), scan(session, before.values_at(*keys).compact, number)]
+          [snapshot(session, number), scan(session, before.values_at(*keys(tally, before)).compact, number)]
         end
-        tally.add(@exchange.gather("#{number} results", results(before, catalog, checksums, tally.pending)))
+        tally.add(@exchange.gather("#{number} results", results(before, catalog, checksums, tally)))
         seqno
       end
 
+      def keys(tally, *catalogs)
+        return tally.pending if tally.pending
+
+        all = catalogs.flat_map(&:keys).uniq
+        outline_only? ? all.select { |key| Description.outline?(key) } : all
+      end
+
+      # Known after the first barrier. Releases up to 0.4.0 send no format, and even a minor release of MariaDB may
+      # print a definition differently.
+      def outline_only?
+        @exchange.missing('format').any? || !@exchange.read('format').values.uniq.one?
+      end
+
       def catalog
-        Catalog.read(@server) { tick('listing the tables') }
+        Description.read(@server) { tick('listing the tables') }
       end
 
       def snapshot(session, number)
@@ -86,8 +101,8 @@ module PuppetX
       end
 
       # A snapshot does not cover definitions, so a table counts only if it was the same before and after the round.
-      def results(before, after, checksums, pending)
-        (pending || (before.keys | after.keys)).each_with_object({}) do |key, all|
+      def results(before, after, checksums, tally)
+        keys(tally, before, after).each_with_object({}) do |key, all|
           next unless before[key] || after[key]
 
           stable = before[key]&.version == after[key]&.version

@@ -72,6 +72,12 @@ module PuppetX
           parts.each.with_index(1) { |part, number| @session.query(insertion(step, parts.size - number, part)) }
         end
 
+        # What the members have sent so far, by member
+        def read(step)
+          rows = select('HEX(member), HEX(content)', "step = '#{step}' ORDER BY member, remaining DESC")
+          rows.group_by(&:first).to_h { |name, parts| [text(name), JSON.parse(text(parts.map(&:last).join))] }
+        end
+
         def missing(step)
           @members - select('HEX(member)', "step = '#{step}' AND remaining = 0").map { |(name)| text(name) }
         end
@@ -134,11 +140,6 @@ module PuppetX
         def insertion(step, remaining, content)
           "INSERT INTO #{TABLE} VALUES ('#{@id}', #{Sql.bytes(@member)}, '#{step}', #{remaining}, " \
             "#{Sql.bytes(content)}) ON DUPLICATE KEY UPDATE content = VALUES(content)"
-        end
-
-        def read(step)
-          rows = select('HEX(member), HEX(content)', "step = '#{step}' ORDER BY member, remaining DESC")
-          rows.group_by(&:first).to_h { |name, parts| [text(name), JSON.parse(text(parts.map(&:last).join))] }
         end
 
         def select(columns, condition)

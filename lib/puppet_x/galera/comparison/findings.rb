@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'json'
+require_relative '../mariadb/description'
 require_relative '../member/status_file'
 
 module PuppetX
@@ -17,8 +18,10 @@ module PuppetX
         end
 
         # +found+: see Tally#findings_of. +undecided+: the keys of tables that the comparison could not check.
-        def record(found, undecided)
-          kept = @file.read.fetch('tables', []).select { |one| undecided.include?(one['key']) }
+        def record(found, undecided, outline_only: false)
+          kept = @file.read.fetch('tables', []).select do |one|
+            undecided.include?(one['key']) || (outline_only && !Description.outline?(one['key']))
+          end
           all = (kept + found).partition { |one| one['replicated'] }.flatten
           return clear if all.empty?
 

@@ -53,18 +53,11 @@ module PuppetX
         # The rollback releases the table's metadata lock, so that later DDL on it does not abort the snapshot. It also
         # proves that the checksum is from the snapshot.
         def checksum(table, &tick)
-          @session.start('SAVEPOINT scan', guarded(table.checksum_query), 'ROLLBACK TO SAVEPOINT scan')
+          @session.start('SAVEPOINT scan', Sql.guarded(table.checksum_query), 'ROLLBACK TO SAVEPOINT scan')
           rows, sum = await(&tick).last
           return { 'rows' => Integer(rows), 'sum' => sum } unless rows == 'error'
 
           BY_DDL.include?(Integer(sum)) ? CHANGED : { 'error' => Integer(sum) }
-        end
-
-        # An error would end the session.
-        def guarded(query)
-          'BEGIN NOT ATOMIC DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN ' \
-            "GET DIAGNOSTICS CONDITION 1 @number = MYSQL_ERRNO; SELECT 'error', @number; END; " \
-            "EXECUTE IMMEDIATE CONVERT(#{Sql.bytes(query)} USING utf8mb4); END"
         end
 
         def await(&tick)

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../mariadb/table'
+require_relative '../mariadb/description'
 
 module PuppetX
   module Galera
@@ -37,26 +37,33 @@ module PuppetX
         end
 
         def to_h
-          unreadable, compared = @decided.sort.partition { |_, found| kind(found) == :unreadable }
-          different = compared.reject { |key, found| kind(found) == :equal || missing_with_schema?(key, found) }
-          { 'tables' => compared.count { |key, _| key.include?('.') },
+          unreadable, different = reportable.partition { |_, found| kind(found) == :unreadable }
+          { 'tables' => @decided.count { |key, found| table?(key) && kind(found) != :unreadable },
             'differences' => different.map { |key, found| difference(key, found) },
             'unchecked' => unreadable.map { |key, found| read_errors(key, found) } +
-              pending.map { |key| "#{Table.name_of(key)} kept changing during the comparison" } }
+              pending.map { |key| "#{Table.name_of(key)} kept changing during the comparison" }.uniq }
         end
 
         # The tables that +member+ cannot read, or in which it is not with a majority. 'rivals': without a majority,
         # the members that differ from it.
         def findings_of(member)
-          @decided.sort.filter_map do |key, found|
-            next if missing_with_schema?(key, found)
-
+          reportable.filter_map do |key, found|
             finding = kind(found) == :unreadable ? damage(key, found, member) : deviation(key, found, member)
             finding && { 'key' => key, 'table' => Table.name_of(key), 'replicated' => true, 'rivals' => [], **finding }
           end
         end
 
         private
+
+        def table?(key)
+          Description.outline?(key) && key.include?('.')
+        end
+
+        # Of the entries of one object that divide the members alike, the first is enough.
+        def reportable
+          @decided.sort.reject { |key, found| kind(found) == :equal || missing_with_schema?(key, found) }
+                  .uniq { |key, found| [Table.object_of(key), found.keys.group_by { |name| found[name] }.values] }
+        end
 
         def damage(key, found, member)
           return unless found[member]['error']
@@ -127,7 +134,7 @@ module PuppetX
         end
 
         def missing_with_schema?(key, found)
-          schema, table = key.split('.')
+          schema, table = key.sub(/\A(?!account)\w+:/, '').split('.')
           table && kind(found) == :missing && lacking(found) == lacking(@decided.fetch(schema, {}))
         end
 
@@ -138,7 +145,8 @@ module PuppetX
                                   'the schema '
                                 end}#{name} is missing on #{lacking(found).join(', ')}"
           when :definition
-            "#{name} has other columns, indexes or another engine #{sides(definitions(found)) { '' }}"
+            what = table?(key) ? 'has other columns, indexes or another engine' : Table.difference_of(key)
+            "#{name} #{what} #{sides(definitions(found)) { '' }}"
           else
             note = "; by default Galera does not replicate the rows of #{engine(found)}" if engine(found) != 'InnoDB'
             "#{name} has other rows #{sides(found) { |result| " (count #{result['rows']})" }}#{note}"

@@ -1,41 +1,34 @@
 # frozen_string_literal: true
 
-require_relative 'session'
 require_relative 'table'
 
 module PuppetX
   module Galera
     class Comparison
-      # Lists the schemas and tables of users on this member. Names are read in hexadecimal: they may contain anything.
+      # Lists the schemas and tables of users, and the tables of `mysql`. Names are read in hexadecimal: they may
+      # contain anything.
       module Catalog
         # The schema `mysql` has statistics, logs and times of each member's own. `#mysql50#` marks a folder in the data
         # directory that no CREATE DATABASE has made, such as lost+found.
         OF_USERS = "BINARY %<schema>s NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') " \
                    "AND %<schema>s NOT LIKE '#mysql50#%%'"
         IN_SCHEMAS = "WHERE #{format(OF_USERS, schema: 'TABLE_SCHEMA')}"
+        WITH_SYSTEM = "WHERE (#{format(OF_USERS, schema: 'TABLE_SCHEMA')} OR BINARY TABLE_SCHEMA = 'mysql')"
         KEY = "CONCAT(HEX(TABLE_SCHEMA), '.', HEX(TABLE_NAME))"
         SCHEMAS = 'SELECT HEX(SCHEMA_NAME) FROM information_schema.SCHEMATA ' \
                   "WHERE #{format(OF_USERS, schema: 'SCHEMA_NAME')}"
         TABLES = "SELECT #{KEY}, TABLE_TYPE, ENGINE, CREATE_TIME, DATA_LENGTH FROM information_schema.TABLES " \
-                 "#{IN_SCHEMAS} AND TABLE_TYPE <> 'VIEW'"
+                 "#{WITH_SYSTEM} AND TABLE_TYPE <> 'VIEW'"
         # MariaDB 10.5 calls utf8mb3 utf8.
         COLUMNS = "SELECT #{KEY}, HEX(COLUMN_NAME), DATA_TYPE, IS_GENERATED, HEX(COLUMN_TYPE), IS_NULLABLE, " \
                   "HEX(COLUMN_DEFAULT), HEX(GENERATION_EXPRESSION), REPLACE(COLLATION_NAME, 'utf8mb3_', 'utf8_') " \
-                  "FROM information_schema.COLUMNS #{IN_SCHEMAS} ORDER BY ORDINAL_POSITION"
+                  "FROM information_schema.COLUMNS #{WITH_SYSTEM} ORDER BY ORDINAL_POSITION"
         INDEXES = "SELECT #{KEY}, HEX(INDEX_NAME), SEQ_IN_INDEX, HEX(COLUMN_NAME), SUB_PART, NON_UNIQUE " \
-                  "FROM information_schema.STATISTICS #{IN_SCHEMAS}"
-        ABORTED_BY_DDL = [1213, 1317].freeze
-        ATTEMPTS = 10
+                  "FROM information_schema.STATISTICS #{WITH_SYSTEM}"
 
         module_function
 
         # {key => Table}. Yields while it waits.
-        def read(server, attempts = ATTEMPTS, &tick)
-          Session.open(server) { |session| read_in(session, &tick) }
-        rescue Session::Failed => e
-          ABORTED_BY_DDL.include?(e.number) && (attempts -= 1).positive? ? retry : raise
-        end
-
         def read_in(session, &tick)
           answers = [SCHEMAS, TABLES, COLUMNS, INDEXES].map { |sql| session.query(sql, timeout: nil, &tick) }
           tables_of(*answers).to_h { |table| [table.key, table] }.sort.to_h

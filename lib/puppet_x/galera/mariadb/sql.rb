@@ -14,6 +14,13 @@ module PuppetX
         "_utf8mb4 #{bytes(text.to_s)}"
       end
 
+      # If +statement+ fails, this gives the row 'error' and its number. An error would end a Session.
+      def self.guarded(statement)
+        'BEGIN NOT ATOMIC DECLARE EXIT HANDLER FOR SQLEXCEPTION BEGIN ' \
+          "GET DIAGNOSTICS CONDITION 1 @number = MYSQL_ERRNO; SELECT 'error', @number; END; " \
+          "EXECUTE IMMEDIATE CONVERT(#{bytes(statement)} USING utf8mb4); END"
+      end
+
       # As mysql_native_password stores it
       def self.password_hash(password)
         "'*#{Digest::SHA1.hexdigest(Digest::SHA1.digest(password)).upcase}'"

@@ -8,14 +8,54 @@ module PuppetX
   module Galera
     class Comparison
       # A table on this member, or a schema. +key+: the names of schema and table in hexadecimal, joined by a dot.
-      Table = Struct.new(:key, :type, :engine, :created, :bytes, :columns, :indexes, keyword_init: true) do
+      # It may begin with a kind; see Description.
+      Table = Struct.new(:key, :type, :engine, :created, :bytes, :columns, :indexes, keyword_init: true)
+
+      # Its names, and how its rows are read.
+      class Table
+        # The kinds of entries that describe a table or a schema, and what people call them
+        ASPECTS = { '' => '', 'definition' => '', 'system' => '', 'history' => 'the history of ' }.freeze
+        # The schema `mysql`
+        SYSTEM = '6D7973716C.'
+        # Statements change these on all members, although they are not InnoDB.
+        REPLICATED_SYSTEM_TABLES = /\A(func|servers|time_zone\w*)\z/.freeze
+
         def self.quoted(key)
-          Sql.qualified(key.split('.'))
+          Sql.qualified(key.rpartition(':').last.split('.'))
         end
 
         # For people
         def self.name_of(key)
-          Plan::Table.printable(quoted(key))
+          kind, _, names = key.rpartition(':')
+          parts = names.split('.', -1).map { |name| Sql.qualified([name]) }
+          Plan::Table.printable(ASPECTS.fetch(kind, "#{kind} ") + parts.join(kind == 'account' ? '@' : '.'))
+        end
+
+        # The same for all entries that describe one object
+        def self.object_of(key)
+          kind, _, names = key.rpartition(':')
+          ASPECTS.key?(kind) ? names : key
+        end
+
+        def self.difference_of(key)
+          key.start_with?('account:') ? 'has other privileges or another login' : 'has another definition'
+        end
+
+        def name
+          [key.split('.').last].pack('H*')
+        end
+
+        def system?
+          Table.object_of(key).start_with?(SYSTEM)
+        end
+
+        def as(kind)
+          dup.tap { |copy| copy.key = "#{kind}:#{key}" }
+        end
+
+        # Whether Galera replicates its rows by default
+        def replicated?
+          engine == 'InnoDB' || (system? && name.match?(REPLICATED_SYSTEM_TABLES))
         end
 
         # What must be the same on all members
@@ -41,7 +81,7 @@ module PuppetX
           values = columns.reject { |_, _, generated| generated == 'ALWAYS' }.map { |name, kind| value(name, kind) }
           hash = "MD5(CONCAT_WS(',', #{["''", *values].join(', ')}))"
           "SELECT SQL_NO_CACHE COUNT(*) AS galera_comparison, SUM(CAST(CONV(LEFT(#{hash}, 16), 16, 10) AS UNSIGNED)) " \
-            "FROM #{self.class.quoted(key)}"
+            "FROM #{self.class.quoted(key)}#{' FOR SYSTEM_TIME ALL' if key.start_with?('history:')}"
         end
 
         private
