@@ -6,23 +6,28 @@
 require_relative '../support/archived_cluster'
 require 'puppet_x/galera/backup/rehearsal'
 require 'puppet_x/galera/backup/verification'
-require_relative 'differential/dump'
+require_relative 'upstream/outcome'
 require_relative 'upstream/results'
 require_relative 'upstream/test_file'
 
 RSpec.describe "a restore after one of MariaDB's tests" do
   backup = ArchivedCluster::BACKUP
   quiet = ArchivedCluster::QUIET
-  state = Struct.new(:dump, :contents)
   debian = File.read('/etc/debian_version').to_i
   folder = "build/upstream/debian#{debian}"
   tests = Upstream::TestFile.select(Dir.glob("#{folder}/package/usr/share/*/*-test").fetch(0), 100, debian % 2)
   results = Upstream::Results.new(folder, tests.map(&:name))
   cluster = nil
+  $stdout.sync = true
 
   before(:context) do
     system('cp -a /var/lib/mysql /tmp && mount -t tmpfs -o mode=755 tmpfs /var/lib && mv /tmp/mysql /var/lib',
            exception: true)
+  end
+
+  before do
+    stub_const("#{backup}::Logs::Omissions::SHOWN", 10**6)
+    stub_const("#{backup}::Rehearsal::MAX_PROBLEM", 10**9)
   end
 
   after(:context) do
@@ -47,42 +52,74 @@ RSpec.describe "a restore after one of MariaDB's tests" do
     Differential::Dump.of(socket, force: true).reject { |line, _| line.match?(/ (DO|SELECT) SETVAL\(/) }
   end
 
-  # Returns how many statements have failed.
+  # Returns how many statements have failed, and the seqno after them.
   define_method(:feed) do |script, member|
     _, errors, = Open3.capture3('timeout', '300', 'mariadb', '--no-defaults', '--skip-ssl', '--force', '--binary-mode',
                                 "--socket=#{cluster.members[member].server.socket}", '--default-character-set=utf8mb4',
                                 stdin_data: script, binmode: true)
-    errors.scan(/^ERROR \d+/).size
+    [errors.scan(/^ERROR \d+/).size, cluster.mark]
   end
 
-  # Returns the restored state, if there is one, and the problem.
+  # Returns the restored State, if there is one, and the problems.
   define_method(:rehearse) do
     restored = nil
     allow(backup::Contents).to receive(:new).and_wrap_original do |original, session, progress|
       original.call(session, progress).tap do |contents|
-        restored ||= state.new(dump(session.query('SELECT     unless verdict == 'equal'
-      cluster&.stop
-      cluster = nil
+        restored ||= Upstream::State.new(dump(session.query('SELECT @@socket').join), contents) unless session.server
+      end
     end
+    rehearsal = backup::Rehearsal.new(cluster.repository, *cluster.repository.backups)
+    problem = rehearsal.obstacle || rehearsal.call(quiet).problem
+    [restored, restored ? [*problem&.split(', '), *verification_problem] : [problem]]
   end
 
-  # Tests share their backups as long as all is equal. Any other verdict is that of one test alone.
+  define_method(:verification_problem) do
+    backup::Verification.new(cluster.repository, quiet).call(cluster.repository.backups.last)
+    nil
+  rescue backup::Damaged => e
+    e.text
+  end
+
+  define_method(:run_together) do |batch, (client, first, second)|
+    unless cluster&.whole?
+      cluster&.stop
+      cluster = ArchivedCluster.new
+    end
+    clean_up
+    cluster.back_up(on: first)
+    failed, seqnos = batch.map do |test|
+      feed(test.script.text, client)
+    rescue RuntimeError, Puppet::Error => e
+      raise "the cluster has failed in #{test.name}: #{e.message}\n#{cluster.errors.scrub.lines.grep(/ERROR/).join}"
+    end.transpose
+    cluster.back_up(on: second)
+    cluster.archive
+    live = cluster.members.map { |name, one| Upstream::State.new(dump(one.server.socket), cluster.contents(name)) }
+    [Upstream::Outcome.new(live, *rehearse), failed, seqnos]
+  end
+
+  # Tests share their backups. They run again in smaller groups if it is not clear which of them has caused what.
   define_method(:settle) do |batch, members|
-    verdict, details, failed = run_together(batch, members)
-    next divide(batch, details.join).each { |part| settle(part, members) } unless verdict == 'equal' || batch.one?
+    outcome, failed, seqnos = run_together(batch, members)
+    unless batch.one? || outcome.attributable?(batch.map { |test| test.script.suffix })
+      puts "dividing #{batch.size} tests: #{outcome.verdict('').flatten.first(6).join("\n  ")}"
+      next divide(batch, seqnos, outcome.refused_after).each { |part| settle(part, members) }
+    end
 
     batch.zip(failed) do |test, count|
-      results.record(test.name, test.script.text, 'verdict' => verdict, 'details' => details.first(8), 'failed' => count)
+      verdict, details = outcome.verdict(batch.one? ? '' : test.script.suffix)
+      results.record(test.name, test.script.text, 'verdict' => verdict, 'details' => details, 'failed' => count)
     end
   end
 
-  def divide(batch, details)
-    named, others = batch.partition { |test| details.include?(test.script.suffix) }
-    named.any? ? [*named.each_slice(1), others].reject(&:empty?) : batch.each_slice(batch.size.fdiv(2).ceil)
+  def divide(batch, seqnos, refused_after)
+    index = refused_after && seqnos.index { |seqno| seqno > refused_after }
+    index ? batch.partition { |test| test == batch[index] } : batch.each_slice(batch.size.fdiv(2).ceil)
   end
 
-  # The client and the two backups take all combinations of members.
-  tests.each_slice(10).zip(%w[db1 db2].repeated_permutation(3).cycle) do |batch, members|
+  # The members of the client and of the two backups
+  combinations = %w[db1 db2].repeated_permutation(3).to_a.rotate(4 * debian)
+  tests.each_slice(20).zip(combinations.cycle) do |batch, members|
     it "has the cluster's contents or is refused: #{batch.map(&:name).join(', ')}" do
       waiting = batch.reject { |test| results.passed?(test.name) }
       settle(waiting, members) if waiting.any?

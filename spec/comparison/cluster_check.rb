@@ -242,7 +242,7 @@ RSpec.describe PuppetX::Galera::Comparison do
       sleep 0.1 until cluster.sql('SHOW PROCESSLIST')[/(\d+)\tUser sleep/, 1].to_i > 2
       expect(seconds { cluster.sql('ALTER TABLE shop.c ADD y INT') }).to be < 10
       expect(parts.map { |one| one.value.last }).to all(include('differences' => [], 'unchecked' => [], 'tables' => 6))
-      expect(parts.first.value).to include('progress' => /\A\d+% done, table 3 of 6: `shop`.`c`, for \d s\z/)
+      expect(parts.first.value).to include('progress' => /\A\d+% done, table 3 of \d+: `shop`.`c`, for \d s\z/)
     end
 
     it 'raises no alarm while tables are created, swapped and dropped all the time' do

@@ -14,7 +14,8 @@ module Upstream
                \ASET\s+PASSWORD\s*=/xim.freeze
     OTHER_ENGINE = /(engine\s*=?\s*)(['"]?)(?:MyISAM|M?Aria|MEMORY|HEAP|CSV)\b\2/i.freeze
     DROP = /\ADROP\s+(?<kind>\w+)\s+(?:BODY\s+)?(?:IF\s+EXISTS\s+)?(?<names>.*)/im.freeze
-    OWN_NAME = /\ACREATE\s+(?:OR\s+REPLACE\s+)?(?:DATABASE|SCHEMA|USER|ROLE)\s+(?:IF\s+NOT\s+EXISTS\s+)?\W?(\w+)/i.freeze
+    OWN_NAME = /\ACREATE\s+(?:OR\s+REPLACE\s+)?(?:DATABASE|SCHEMA|USER|ROLE)\s+
+                (?:IF\s+NOT\s+EXISTS\s+)?\W?(\w+)/xi.freeze
     KEYWORD = /\A(user|role|admin|root|public|none|current_\w+|information_schema)\z/i.freeze
     REAL_DROP_EVERY = 5
     DELIMITER = '~end~'

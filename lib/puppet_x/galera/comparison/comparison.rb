@@ -28,6 +28,7 @@ module PuppetX
       def initialize(server, progress, id:, member:, members:)
         @server = server
         @progress = progress
+        @members = members
         @exchange = Exchange.new(server, id: id, member: member, members: members, limits: LIMITS)
         @barrier = Barrier.new(server, @exchange, LIMITS.gate)
       end
@@ -80,7 +81,8 @@ module PuppetX
       # Known after the first barrier. Releases up to 0.4.0 send no format, and even a minor release of MariaDB may
       # print a definition differently.
       def outline_only?
-        @exchange.missing('format').any? || !@exchange.read('format').values.uniq.one?
+        @formats ||= @exchange.read('format').values_at(*@members).uniq
+        @formats.size > 1
       end
 
       def catalog

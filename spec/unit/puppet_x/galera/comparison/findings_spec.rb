@@ -46,6 +46,12 @@ RSpec.describe PuppetX::Galera::Comparison::Findings do
     expect(compare(table(1), table(1))).to eq([])
   end
 
+  it 'keeps the findings that a comparison among mixed releases does not check' do
+    compare({ 'definition' => 'a' }, { 'definition' => 'b' }, keys: %w[73.74 view:73.76])
+    described_class.new(directory: directory).record([], [], outline_only: true)
+    expect(file.read['tables']).to match([include('text' => /\Aview `s`.`v` has another definition/)])
+  end
+
   it 'stays small enough for the watcher' do
     compare(table(1), table(2), keys: Array.new(500) { |number| "73.#{number.to_s.unpack1('H*')}" })
     expect(File.size("#{directory}/findings.json")).to be_between(1000, 16_384)
