@@ -68,11 +68,16 @@
 #   is half of the memory that the member's server leaves free, and at least 256 MB.
 # @param binlogs
 #   Whether the binary logs are archived, too, so that the cluster can be restored to any transaction.
+# @param replicas
+#   With `binlogs`, whether an idle cluster archives a transaction each minute, so that replicas can tell that it is alive.
 # @param rehearse
 #   With `binlogs`, whether restores are rehearsed: a member replays the archive from one backup to the next, and
 #   compares the result with that backup.
 # @param rehearse_every
 #   How often a restore is rehearsed, at most once for each backup.
+# @param rehearse_rate
+#   The most bytes a second that a rehearsal reads from the disk of `work_directory`, and the most that it writes, such as
+#   `100MB`. It needs version 2 of control groups, and a file system on a block device.
 # @param packages
 #   The packages with `mariadb-backup`, `rclone` and `zstd`. Other classes may declare them, too. Default: those three
 #   names, on SUSE without the first.
@@ -118,8 +123,10 @@ define galera::backup (
   String                                                                         $work_directory       = '/var/lib/galera-backup',
   Optional[Variant[String, Integer]]                                             $restore_memory       = undef,
   Boolean                                                                        $binlogs              = false,
+  Boolean                                                                        $replicas             = false,
   Boolean                                                                        $rehearse             = true,
   Variant[String, Integer]                                                       $rehearse_every       = '1d',
+  Optional[Variant[String, Integer]]                                             $rehearse_rate        = undef,
   Array[String[1]]                                                               $packages             = lookup('galera::backup::packages'),
   Optional[Galera::Service_name]                                                 $service_name         = undef,
   Optional[String]                                                               $s3_endpoint          = undef,
@@ -159,8 +166,10 @@ define galera::backup (
   }
 
   galera::backup::rehearsal { $title:
-    ensure   => if $binlogs and $rehearse { $ensure } else { 'absent' },
-    launcher => $launcher,
+    ensure    => if $binlogs and $rehearse { $ensure } else { 'absent' },
+    launcher  => $launcher,
+    directory => $work_directory,
+    rate      => galera::checked('rate', 'rehearse_rate'),
   }
 
   galera::timer { $unit:
@@ -191,6 +200,9 @@ define galera::backup (
     $missing = ({ 'key' => $key } + $needed).filter |$_, $value| { $value == undef }.keys
     unless $missing.empty {
       fail("galera::backup '${title}' with the repository ${repository} needs ${missing.join(', ')}")
+    }
+    if $replicas and !$binlogs {
+      fail("galera::backup '${title}' with replicas => true needs binlogs => true")
     }
     if $member and $galera::member::cluster != $cluster {
       fail("galera::backup '${title}' is for the cluster ${cluster}, but this node is a member of ${galera::member::cluster}")
@@ -239,6 +251,7 @@ define galera::backup (
         'work_directory' => $work_directory,
         'restore_memory' => galera::checked('memory', 'restore_memory'),
         'binlogs'        => $binlogs,
+        'replicas'       => if $replicas { true },
         'rehearse_every' => if $binlogs and $rehearse { $rehearse_seconds },
         's3_endpoint'    => $s3_endpoint,
         's3_region'      => $s3_region,

@@ -159,6 +159,15 @@ RSpec.describe 'restored data' do
     end
   end
 
+  it 'has a preview that refuses a misspelt table, and names DDL with new values' do
+    after_backup('UPDATE orders SET number = 1; ALTER TABLE orders ADD token CHAR(36) DEFAULT UUID()')
+    aggregate_failures do
+      expect { cluster.target('latest' => true, 'skip' => 'shop.order') }.to raise_error(/shop.order: no replayed/)
+      expect(cluster.target('latest' => true, 'skip' => 'shop.orders').to_h['notes'])
+        .to match([/skips .* shop.orders/, /check the result of ALTER TABLE orders ADD token/])
+    end
+  end
+
   it 'shows the last words of a server that dies' do
     cluster.back_up
     expect do

@@ -46,6 +46,12 @@ Puppet::Type.newtype(:galera_stop) do
     munge { |value| Integer(value) }
   end
 
+  newparam(:archive) do
+    desc 'Whether it waits up to a minute for each `galera::backup` with `binlogs` to upload the last writes.'
+    newvalues(:true, :false)
+    defaultto :false
+  end
+
   newproperty(:stopped) do
     desc 'Whether the server is stopped and kept stopped; `true` is the only value.'
     newvalues(:true)

@@ -2,6 +2,7 @@
 
 require_relative '../../../puppet_x/galera/resources/planned_act'
 require_relative '../../../puppet_x/galera/drain/write_pause'
+require_relative '../../../puppet_x/galera/backup/last_writes'
 
 Puppet::Type.type(:galera_stop).provide(:mariadb) do
   include PuppetX::Galera::PlannedAct
@@ -22,11 +23,20 @@ Puppet::Type.type(:galera_stop).provide(:mariadb) do
   # The hold comes first, so that nothing can start mariadbd again behind the stop.
   def stopped=(_value)
     state.hold
-    unit.stop(patience: PuppetX::Galera::Unit::STOP_PATIENCE)
-    state.withdraw_token
+    return stop_server unless resource[:archive] == :true
+
+    PuppetX::Galera::Backup::LastWrites.new(resource[:service]).around_stop { stop_server }
+                                       .each { |text| resource.warning(text) }
   end
 
   def plan_data
     { 'reason' => @reason }
+  end
+
+  private
+
+  def stop_server
+    unit.stop(patience: PuppetX::Galera::Unit::STOP_PATIENCE)
+    state.withdraw_token
   end
 end

@@ -23,6 +23,8 @@ module PuppetX
         # Until the server is Synced
         SHORT_ROUND_SECONDS = 5
         LAST_UPLOAD_SECONDS = 8
+        # For replicas, the second round without a transaction writes a marker.
+        IDLE_SECONDS = 35
 
         def self.main(name)
           archiver = new(Config.load(name))
@@ -37,7 +39,7 @@ module PuppetX
           @report = report
           @stop_reader, @stop_writer = IO.pipe
           @source = source
-          @next_round = 0
+          @next_round = @active_at = 0
         end
 
         def run
@@ -63,9 +65,19 @@ module PuppetX
 
         # True if there is more to read.
         def step
-          return round if Command.monotonic >= @next_round
+          return round if flush_requested? || Command.monotonic >= @next_round
 
           @collector && !@paused && collecting { @collector.poll }
+        end
+
+        # By LastWrites
+        def flush_requested?
+          previous = @flush
+          (@flush = @spool.read('flush')) != previous
+        end
+
+        def flushed
+          @flush.merge('seqno' => @collector.seqno, 'complete' => @collector.complete?) if @flush && @collector
         end
 
         def round
@@ -75,7 +87,8 @@ module PuppetX
           @paused = !@report.attempt(:spool) { @spool.check }
           more = !@paused && collecting { collect(state) }
           reached = state && @collector&.reached?(state)
-          @uploads.request(Logs::Uploader::Round.new(state, (time if reached), @collector&.seqno))
+          @uploads.request(Logs::Uploader::Round.new(state, (time if reached), @collector&.seqno,
+                                                     (flushed unless state || more || @paused)))
           @next_round = Command.monotonic + (reached && state.synced ? ROUND_SECONDS : SHORT_ROUND_SECONDS)
           more
         end
@@ -86,12 +99,23 @@ module PuppetX
           @collector ||= Logs::Collector.new(@spool, @source, @config.member)
           more = @collector.poll
           @collector.check(state) if state && !more
-          if state&.synced && @collector.reached?(state) && @collector.needs_marker?(state)
+          if state&.synced && @collector.reached?(state) && (idle? || @collector.needs_marker?(state))
             @report.attempt(:marker) { @source.write_marker(@config.member) }
             more = @collector.poll
           end
+          note_activity
           @collector.seal
           more
+        end
+
+        # A replica cannot tell an idle cluster from a dead one, unless something is uploaded.
+        def idle?
+          @config.replicas? && @active_seqno == @collector.seqno && Command.monotonic >= @active_at + IDLE_SECONDS
+        end
+
+        def note_activity
+          @active_at = Command.monotonic unless @active_seqno == @collector.seqno
+          @active_seqno = @collector.seqno
         end
 
         def collecting

@@ -83,6 +83,10 @@ module PuppetX
           @values['binlogs']
         end
 
+        def replicas?
+          @values['replicas'] == true
+        end
+
         def delete?
           @values['delete']
         end

@@ -81,6 +81,11 @@ module PuppetX
           self
         end
 
+        # Whether it still has the id with which it was opened for writing.
+        def writable_as?(id)
+          !config.version_at && read_identity&.fetch('id') == id
+        end
+
         # Makes this the repository of the running cluster, whatever was here before.
         def adopt(server)
           create(SecureRandom.uuid, server, beside_backups: true) unless read_identity

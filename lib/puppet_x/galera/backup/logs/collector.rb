@@ -61,6 +61,11 @@ module PuppetX
             seqno.to_i < state.seqno || @writer.local.waiting?
           end
 
+          # Whether the last thing that it has read is a transaction.
+          def complete?
+            @chain.statements.empty? && !@writer.local.waiting?
+          end
+
           # Starts again if the server now logs to another place.
           def check(state)
             lose_log if @log && @context.index != state.index

@@ -2,6 +2,7 @@
 
 require_relative '../error'
 require_relative 'leg_reader'
+require_relative 'skips'
 require_relative 'statement_text'
 
 module PuppetX
@@ -36,11 +37,10 @@ module PuppetX
 
           def notes
             ddl = @goal.history.local_ddl(@route.origin.seqno...@position.seqno).map { |_, text| text }
-            backup = @route.backup.id
             [*skipped.map { |position| skip_note(position) },
-             *@skips.tables.map { |table| "skips the changes to the rows of #{table} after backup #{backup}" },
+             *@skips.tables.map { |table| table_note(table) },
              ("leaves out DDL: #{Omissions.list(ddl)}" if ddl.any?), *local_writes, unlogged_grants,
-             unlogged_charsets].compact
+             unlogged_charsets, volatile].compact
           end
 
           private
@@ -50,6 +50,19 @@ module PuppetX
             moves = text.match?(/\A(ALTER|RENAME|CREATE OR REPLACE)( ONLINE| IGNORE)* TABLE/i)
             risk = '. WARNING: if that moved or replaced columns, later values go into the wrong ones' if moves
             "skips #{@route.text(position)}: #{text[0, 200]}#{risk}"
+          end
+
+          # Where an index does not list its tables, only the replay finds a wrong name.
+          def table_note(table)
+            segments = @route.legs(@position).map(&:segment)
+            raise Skips.unknown_table(table) if segments.any? && segments.none? { |one| may_change?(one, table) }
+
+            "skips the changes to the rows of #{table} after backup #{@route.backup.id}"
+          end
+
+          def may_change?(segment, table)
+            tables = segment.tables
+            tables.nil? || tables.include?(table)
           end
 
           def describe(position)
@@ -79,10 +92,27 @@ module PuppetX
               'a GRANT or REVOKE that fails halfway, or CREATE SERVER'
           end
 
+          # The texts of the replayed statements with these digests
+          def replayed(digests)
+            all = @route.ddl_stretches.flat_map do |stretch|
+              stretch.statements.select.with_index(1) do |one, count|
+                position = Position.new(stretch.from, count)
+                digests.include?(one.digest) && position > @route.origin && position <= @position
+              end
+            end
+            all.map { |one| one.text.sub(/ \(.*/, '') }.uniq
+          end
+
+          def volatile
+            texts = replayed(@goal.history.segments.flat_map { |segment| segment.volatile.to_a })
+            return if texts.empty?
+
+            "check the result of #{Omissions.list(texts.map { |text| text[0, 80].to_s })}: each server computes it " \
+              "by itself, so it can differ from the members'. A later backup has that of its member"
+          end
+
           def unlogged_charsets
-            digests = @goal.history.segments.flat_map { |segment| segment.without_charset.to_a }
-            replayed = @route.ddl_stretches.select { |stretch| stretch.from <= @position.seqno }.flat_map(&:statements)
-            texts = replayed.filter_map { |one| one.text.sub(/ \(.*/, '') if digests.include?(one.digest) }.uniq
+            texts = replayed(@goal.history.segments.flat_map { |segment| segment.without_charset.to_a })
             return if texts.empty?
 
             "check the character set after #{Omissions.list(texts)}: MariaDB does not log it for the copy of a " \

@@ -9,7 +9,7 @@ module PuppetX
     module Backup
       module Logs
         # A Segment that has only its main runs in memory. Each write conflict ends a run, so a day can have millions.
-        # The others, and the marks, are read from the index file when they are needed.
+        # The others, the marks and the tables are read from the index file when they are needed.
         class Outline < Segment
           # What the Cache keeps of a segment's JSON
           def self.summary(text)
@@ -18,7 +18,7 @@ module PuppetX
             main = runs.select do |run|
               run.equal?(runs.first) || run.equal?(runs.last) || Run.notable?(run, fields['accounts_changed'])
             end
-            fields.merge('runs' => main, 'marks' => nil, 'all_runs' => main.size == runs.size,
+            fields.merge('runs' => main, 'marks' => nil, 'tables' => nil, 'all_runs' => main.size == runs.size,
                          'checksum' => Zlib.crc32(text)).compact
           end
 
@@ -40,6 +40,10 @@ module PuppetX
 
           def marks
             @indexes.complete(self, @file).marks
+          end
+
+          def tables
+            @indexes.complete(self, @file).tables
           end
 
           def run_above(seqno)

@@ -10,6 +10,7 @@ require_relative 'invoker'
 require_relative 'leg_reader'
 require_relative 'merger'
 require_relative 'sequences'
+require_relative 'skips'
 require_relative 'statement_settings'
 require_relative 'table_check'
 
@@ -210,10 +211,7 @@ module PuppetX
           def check_completion
             total = @target.transactions
             raise Damaged, "the archive has #{@done} transactions where its index has #{total}" unless @done == total
-            return if @unseen_tables.empty?
-
-            raise Error.new("--skip #{@unseen_tables.first}: no replayed transaction changes such a table",
-                            "spell it as 'puppet galera statements --transactions' does")
+            raise Skips.unknown_table(@unseen_tables.first) if @unseen_tables.any?
           end
 
           # The server's own message quotes the statement and its values.

@@ -63,13 +63,16 @@ module PuppetX
         # invokers::      by the digest of a statement, the account of its Invoker; or nil
         # accounts_changed:: true if accounts or servers may have changed during it
         # without_charset::  digests of statements, see Binlog::Group#lacks_charset?; or nil
+        # volatile::      digests of statements, see Volatile; or nil
+        # tables::        the names of those whose rows it changes; nil if they are not known
         # lost::          the path of its data if the repository lacks that. It is not stored.
         # resumed::       the seqno with which the server was started, if that was just before this segment
         # start::         [seqno, time] with which its server has bootstrapped the cluster, if it did
         # file::          the member's binary log in which it ends
         Segment = Struct.new(:name, :member, :state_uuid, :since, :closed, :bytes, :runs, :after_stamp, :marks,
                              :local, :resumed, :start, :file, :local_tables, :local_ddl, :plugins, :invokers, :lost,
-                             :accounts_changed, :without_charset, :reservations, keyword_init: true) do
+                             :accounts_changed, :without_charset, :reservations, :volatile, :tables,
+                             keyword_init: true) do
           def self.from_h(hash)
             @places ||= members.map(&:to_s).each_with_index.to_h
             segment = new

@@ -6,6 +6,7 @@ require_relative 'invoker'
 require_relative 'local_writes'
 require_relative 'segment'
 require_relative 'statement_text'
+require_relative 'volatile'
 
 module PuppetX
   module Galera
@@ -14,6 +15,8 @@ module PuppetX
         # Copies replicated event groups into the file of the next segment, which is itself a binary log, and builds its
         # index. Statements are held back until a transaction follows them.
         class SegmentWriter
+          MAX_TABLES = 500
+
           # The seqno with which the server was started, for the next segment.
           attr_writer :resumed
           # Its LocalWrites
@@ -53,6 +56,7 @@ module PuppetX
             @held.clear
             @local.place_before(run)
             copy(file, group)
+            note_tables(group)
             index(run)
             mark(run.high, sighting)
           end
@@ -79,6 +83,7 @@ module PuppetX
             accounts, segment.plugins = yield
             note_accounts(segment, accounts) if accounts
             segment.file = file
+            segment.tables = @tables.keys if @tables.size <= MAX_TABLES
             @spool.add(segment, @out.path)
             File.unlink(@out.path)
             @segment = nil
@@ -96,6 +101,7 @@ module PuppetX
             @out.sync = true
             @out.write(Binlog::MAGIC)
             @description = nil
+            @tables = {}
             @segment = Segment.new(member: @member, since: since, bytes: 0, runs: [], marks: [], resumed: @resumed,
                                    **fields)
             @resumed = nil
@@ -107,9 +113,15 @@ module PuppetX
             @accounts = [@accounts.last, checksums].compact
           end
 
+          def note_tables(group)
+            group.maps.each { |map, _, _| @tables[map.name] = true }
+          end
+
           def write_statement(group, events)
             write(group.description) { @out.write(events) }
             (@segment.without_charset ||= []) << group.digest if group.lacks_charset?
+            (@segment.volatile ||= []) << group.digest if Volatile.statement?(group.query.to_s)
+            note_tables(group)
             account = Invoker.new(events).account if group.standalone
             (@segment.invokers ||= {})[group.digest.to_s] = account if account
           end

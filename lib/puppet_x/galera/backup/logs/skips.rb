@@ -14,6 +14,11 @@ module PuppetX
           # Each has a line in the preview, which must fit into a status file.
           MAX_ITEMS = 20
 
+          def self.unknown_table(name)
+            Error.new("--skip #{name}: no replayed transaction changes such a table",
+                      "spell it as 'puppet galera statements --transactions' does")
+          end
+
           # +text+: a list with commas, or nil.
           def initialize(text)
             list = String.new(text.to_s, encoding: Encoding::UTF_8).scrub('?')

@@ -75,14 +75,17 @@ module PuppetX
 
           # Commits a replicated transaction. It gives all logs a seqno in common, and puts one after DDL.
           def write_marker(member)
-            write = "SET SESSION autocommit = 1; INSERT INTO #{TABLE} VALUES (#{Sql.text(member[0, 255])}, 1) " \
-                    'ON DUPLICATE KEY UPDATE markers = markers + 1'
-            result = @server.client.run('--execute', write)
-            missing = ClientWords.number(result.err) == NO_TABLE
-            result = @server.client.run('--execute', "#{CREATE}; #{write}") if missing
+            result = write("SET SESSION autocommit = 1; #{marker(member)}")
             return if result.ok? || result.timed_out || BUSY.include?(ClientWords.number(result.err))
 
             raise Error, "cannot write to #{TABLE}: #{result.complaint}"
+          end
+
+          # The server accepts no statement after this marker, until it is restarted. It would refuse a COMMIT, too.
+          def write_last_marker(member)
+            result = write("SET SESSION autocommit = 0; #{marker(member)}; SET GLOBAL wsrep_reject_queries = 'ALL'; " \
+                           'SET SESSION autocommit = 1')
+            raise Error, "cannot write to #{TABLE}: #{result.complaint}" unless result.ok?
           end
 
           # What can change without a trace in the log: the checksums of accounts and servers, and the plugins. nil
@@ -107,6 +110,15 @@ module PuppetX
           end
 
           private
+
+          def marker(member)
+            "INSERT INTO #{TABLE} VALUES (#{Sql.text(member[0, 255])}, 1) ON DUPLICATE KEY UPDATE markers = markers + 1"
+          end
+
+          def write(sql)
+            result = @server.client.run('--execute', sql)
+            ClientWords.number(result.err) == NO_TABLE ? @server.client.run('--execute', "#{CREATE}; #{sql}") : result
+          end
 
           def parse(text)
             rows = text.lines(chomp: true).map { |line| line.split("\t", -1) }

@@ -15,7 +15,8 @@ module PuppetX
           # state:: the Source::State, or nil
           # time::  if the spool has everything that the member had committed at this time, in Unix seconds
           # seqno:: its last transaction
-          Round = Struct.new(:state, :time, :seqno)
+          # flushed:: the answer for LastWrites, or nil
+          Round = Struct.new(:state, :time, :seqno, :flushed)
 
           def initialize(config, source, spool, report)
             @source = source
@@ -25,34 +26,49 @@ module PuppetX
             @archive = Archive.new(@repository)
           end
 
-          # Without new segments it does not touch the repository.
+          # Without new segments it touches the repository only once for each state UUID.
           def call(round)
             until (segments = @spool.segments(BATCH)).empty?
-              return unless open_repository(round)
+              return unless round.state ? open_repository(round.state) : owned?(segments)
 
               upload(segments)
             end
+            open_repository(round.state) if round.state && owner['state_uuid'] != round.state.state_uuid
+            record('flushed', round.flushed) if round.flushed
             @report.update('archived' => { 'time' => round.time, 'seqno' => round.seqno }) if round.time
             purge(round.state) if round.state
           end
 
           private
 
-          # Only the server can say whose repository it is. After its end, the last answer holds for the last segments.
-          def open_repository(round)
-            return @owned && @repository.read(Repository::IDENTITY) unless round.state
-
-            @owned = false
+          def open_repository(state)
             @repository.open_for_writing(@source.server)
-            @repository.storage.check_room(round.state.datadir)
-            @owned = true
+            @repository.storage.check_room(state.datadir)
+            record('owner', @repository.labels.merge('state_uuid' => state.state_uuid))
+            true
+          rescue Foreign
+            record('owner', {})
+            raise
+          end
+
+          # Only the server can say whose repository it is. While it is down, its last answer holds for the same data.
+          def owned?(segments)
+            uuid, id = owner.values_at('state_uuid', 'repository_id')
+            segments.all? { |segment| segment.state_uuid == uuid } && @repository.writable_as?(id)
+          end
+
+          def owner
+            @spool.read('owner') || {}
+          end
+
+          def record(name, content)
+            @spool.write(name, content) unless @spool.read(name) == content
           end
 
           def upload(segments)
             @archive.add(segments, @spool.path('upload')) { |segment| @spool.data(segment) }
             segments.each { |segment| @spool.remove(segment) }
-            last = { 'file' => segments.last.file }
-            @spool.write('uploaded', last) unless @spool.read('uploaded') == last
+            record('uploaded', { 'file' => segments.last.file })
           end
 
           # Only logs that the module has switched on: a user's own may have replicas. The file before the last
