@@ -10,6 +10,7 @@ require_relative '../system/account'
 require_relative '../system/bytes'
 require_relative 'copy_monitor'
 require_relative 'copy_progress'
+require_relative 'encryption_keys'
 require_relative 'manifest'
 require_relative 'position_filter'
 require_relative 'stream'
@@ -66,7 +67,8 @@ module PuppetX
           { 'format' => Manifest::FORMAT, 'id' => id, 'cluster' => @repository.title,
             'member' => @repository.config.member, 'started' => started.getutc.iso8601, 'version' => status.version,
             'started_by' => status.started_by, 'settings' => Manifest::SETTINGS.zip(values.split).to_h,
-            'plugins' => plugins, 'unreplicated' => UnreplicatedTables.of(@server, timeout: query_timeout) }
+            'plugins' => plugins, 'unreplicated' => UnreplicatedTables.of(@server, timeout: query_timeout),
+            'encryption_keys' => EncryptionKeys.used { |query| @server.execute("#{query};\n", timeout: query_timeout) } }
         end
 
         def check_program(status)

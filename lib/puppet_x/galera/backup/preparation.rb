@@ -3,6 +3,7 @@
 require_relative '../mariadb/private_login'
 require_relative '../mariadb/private_server'
 require_relative '../mariadb/sql'
+require_relative 'encryption_keys'
 require_relative 'logs/replay'
 require_relative 'moved_tables'
 require_relative 'sizing'
@@ -67,6 +68,8 @@ module PuppetX
         end
 
         def bring_up_to_date(directory, session, pid)
+          EncryptionKeys.check(@target.backup) { |query| session.query(query).join(' ') }
+          EncryptionKeys.try(@target.backup, session)
           zone = TimeZone.new(Server.new(@repository.config.service))
           zone.adopt(session)
           MovedTables.rebuild(session, @progress)

@@ -13,7 +13,8 @@ module PuppetX
       # Calls rclone for one location. Its whole configuration is in its environment: no secret is in a command line,
       # and it uses neither the machine's rclone.conf nor credentials that it finds by itself.
       class Rclone
-        OPTIONS = %w[--config=/dev/null --retries=1 --stats=0 --log-level=ERROR --ignore-checksum --use-server-modtime
+        # Newer versions print the error with which they end as a notice.
+        OPTIONS = %w[--config=/dev/null --retries=1 --stats=0 --log-level=NOTICE --ignore-checksum --use-server-modtime
                      --multi-thread-streams=0].freeze
         DEFAULTS = { 'contimeout' => '15s', 'timeout' => '2m' }.freeze
         INHERITED = /\A(RCLONE_|AWS_|SSH_AUTH_SOCK\z|JOURNAL_STREAM\z|INVOCATION_ID\z)/.freeze
@@ -156,7 +157,8 @@ module PuppetX
         def reason(output)
           last = output[/Couldn't delete: (.*)/, 1] ||
                  output.lines.grep(/\S/).last(3).join(' ').split(%r{\d{4}/\d\d/\d\d \d\d:\d\d:\d\d }).last.to_s
-          last.gsub(/\s+/, ' ').sub(/\AFailed to .*?: (?=\S)(last error was: )?/, '').strip[0, 400]
+          last.gsub(/\s+/, ' ').sub(/\A(NOTICE: |CRITICAL: )?Failed to .*?: (?=\S)(last error was: )?/, '')
+              .strip[0, 400]
         end
 
         def proxy

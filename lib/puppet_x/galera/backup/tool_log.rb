@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../system/client_words'
+require_relative 'encryption_keys'
 require_relative 'error'
 
 module PuppetX
@@ -22,6 +23,7 @@ module PuppetX
           /Can't open dir/ => "give it to MariaDB's account; if it is no schema, move it or list it in ignore_db_dirs",
           /Permission denied|(Errcode:|error number|errno:?) 13\b/ =>
             "give it to MariaDB's account, or move it out of the data directory",
+          /Encryption key|as a ENCRYPTION failed|decrypt/i => EncryptionKeys::ADVICE,
           /corrupt/i => 'check the tables on this member'
         }.freeze
 

@@ -5,6 +5,7 @@ require_relative '../mariadb/accounts'
 require_relative '../mariadb/private_client'
 require_relative '../mariadb/private_server'
 require_relative '../system/account_files'
+require_relative 'encryption_keys'
 require_relative 'unpacking'
 require_relative '../mariadb/sql'
 
@@ -62,6 +63,7 @@ module PuppetX
           options = Snapshot::PrivateServer.beside(directory) + manifest.server_options
           Snapshot::PrivateServer.run(directory, user: @config.user, options: options) do |socket, pid|
             client = Snapshot::PrivateClient.new(socket, timeout: Command::Stall.new(STALL_SECONDS, [pid]))
+            EncryptionKeys.check(manifest) { |query| client.query(query) }
             tables = client.query(TABLES).lines.map { |line| Sql.qualified(line.split) }
             tables.each_slice(BATCH).with_index do |some, index|
               @progress.call("checked #{index * BATCH} of #{tables.size} tables")
