@@ -28,6 +28,10 @@ RSpec.describe 'a bucket' do
     expect(storage.list('backups')).to eq({})
   end
 
+  def debians_rclone?
+    IO.popen(%w[rclone version], &:read)[/v1\.(\d+)/, 1].to_i <= 60
+  end
+
   def store_files(count)
     Dir.mktmpdir do |directory|
       count.times { |number| File.write("#{directory}/#{number}", 'text') }
@@ -75,17 +79,18 @@ RSpec.describe 'a bucket' do
     end
   end
 
-  it 'names the options for KMS, and works with them' do
+  it 'names the options for KMS where rclone needs them, and works with them' do
     @minio.admin('encrypt', 'set', 'sse-kms', 'backup-key', "s3/#{bucket}")
     settings['rclone_options'] = { 's3-server-side-encryption' => 'aws:kms', 's3-sse-kms-key-id' => 'backup-key' }
     expect_to_work
-    expect { repository('rclone_options' => {}).write('a', 'text') }.to raise_error(/set s3-server-side-encryption/)
+    without = expect { repository('rclone_options' => {}).write('a', 'text') }
+    debians_rclone? ? without.to(raise_error(/set s3-server-side-encryption/)) : without.not_to(raise_error)
   end
 
   it 'names the option for a service that changes a signed header, and works with it' do
     fake.rule { |head| head.sub!(/^Accept-Encoding: [^\r]*/i, '\0,gzip(gfe)') }
-    repository.write('a', 'text')
-    expect { repository.read('a') }.to raise_error(/changes a signed header.*s3-v2-auth/)
+    expect { repository.tap { |one| one.write('a', 'text') }.read('a') }
+      .to raise_error(/changes a signed header.*s3-v2-auth/)
     settings['rclone_options'] = { 's3-v2-auth' => true }
     expect_to_work
   end

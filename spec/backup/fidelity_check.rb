@@ -57,8 +57,10 @@ RSpec.describe 'restored data' do
       expect([restored(unused), cluster.target.to_h['notes']]).to eq(['1', []])
     end
 
-    it "gives out none twice if that was just before another member's backup" do
+    it "gives out none twice if that was long before another member's backup" do
       cluster.sql(use, force: true)
+      cluster.archive
+      FileUtils.rm_r('/srv/backups/c1/binlogs')
       after_backup('DO 0', on: 'db2')
       expect(restored(unused)).to eq('1')
     end

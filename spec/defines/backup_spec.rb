@@ -69,6 +69,16 @@ RSpec.describe 'galera::backup' do
     end
   end
 
+  context 'with replicas and rehearse_rate' do
+    let(:more) { { binlogs: true, replicas: true, rehearse_rate: '80 MB' } }
+
+    it 'hands them to the archiver and to systemd' do
+      expect(catalogue.resource('Galera_backup[nightly]')[:settings]).to include('replicas' => true)
+      expect(catalogue.resource('Galera::Timer[galera-rehearsal-nightly]')[:service])
+        .to include(*%w[Read Write].map { |way| "\nIO#{way}BandwidthMax=/var/lib/galera-backup 80M\n" })
+    end
+  end
+
   context 'on SUSE' do
     let(:facts) { { os: { family: 'Suse' } } }
 

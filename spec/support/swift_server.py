@@ -7,6 +7,7 @@ Only for tools/with-mariadb, which has a network of its own.
 """
 import os
 import sys
+from array import array
 
 import eventlet
 import eventlet.wsgi
@@ -23,7 +24,8 @@ from swift.container.server import ContainerController
 from swift.obj.server import ObjectController
 
 folder = sys.argv[1]
-FILTERS = ['catch_errors', 'listing_formats', 's3api', 'tempauth', 'slo']
+# tempauth needs the filter for memcached, but no such server.
+FILTERS = ['catch_errors', 'memcache', 'listing_formats', 's3api', 'tempauth', 'slo']
 PROXY = f"""
 [DEFAULT]
 swift_dir = {folder}
@@ -46,7 +48,7 @@ os.mkdir(f'{folder}/disk')
 for kind, controller in [('account', AccountController), ('container', ContainerController), ('object', ObjectController)]:
     listener = eventlet.listen(('127.0.0.1', 0))
     disk = {'id': 0, 'zone': 0, 'weight': 1, 'device': 'disk', 'ip': '127.0.0.1', 'port': listener.getsockname()[1]}
-    RingData([[0, 0]], [disk], 31).save(f'{folder}/{kind}.ring.gz')
+    RingData([array('H', [0, 0])], [disk], 31).save(f'{folder}/{kind}.ring.gz')
     settings = {'swift_dir': folder, 'devices': folder, 'mount_check': 'false', 'fallocate_reserve': '0',
                 'conn_timeout': 60, 'node_timeout': 60, 'container_update_timeout': 60}
     eventlet.spawn(serve, listener, controller(settings))

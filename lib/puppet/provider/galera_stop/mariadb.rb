@@ -23,10 +23,7 @@ Puppet::Type.type(:galera_stop).provide(:mariadb) do
   # The hold comes first, so that nothing can start mariadbd again behind the stop.
   def stopped=(_value)
     state.hold
-    return stop_server unless resource[:archive] == :true
-
-    PuppetX::Galera::Backup::LastWrites.new(resource[:service]).around_stop { stop_server }
-                                       .each { |text| resource.warning(text) }
+    resource[:archive] == :true ? stop_and_archive : stop_server
   end
 
   def plan_data
@@ -34,6 +31,11 @@ Puppet::Type.type(:galera_stop).provide(:mariadb) do
   end
 
   private
+
+  def stop_and_archive
+    warnings = PuppetX::Galera::Backup::LastWrites.new(resource[:service]).around_stop { stop_server }
+    warnings.each { |text| resource.warning(text) }
+  end
 
   def stop_server
     unit.stop(patience: PuppetX::Galera::Unit::STOP_PATIENCE)

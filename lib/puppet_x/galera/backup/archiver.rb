@@ -76,8 +76,11 @@ module PuppetX
           (@flush = @spool.read('flush')) != previous
         end
 
-        def flushed
-          @flush.merge('seqno' => @collector.seqno, 'complete' => @collector.complete?) if @flush && @collector
+        # nil until the server is down, and all of its log is read
+        def flushed(state, more)
+          return if state || more || @paused || !(@flush && @collector)
+
+          @flush.merge('seqno' => @collector.seqno, 'complete' => @collector.complete?)
         end
 
         def round
@@ -87,8 +90,7 @@ module PuppetX
           @paused = !@report.attempt(:spool) { @spool.check }
           more = !@paused && collecting { collect(state) }
           reached = state && @collector&.reached?(state)
-          @uploads.request(Logs::Uploader::Round.new(state, (time if reached), @collector&.seqno,
-                                                     (flushed unless state || more || @paused)))
+          @uploads.request(Logs::Uploader::Round.new(state, (time if reached), @collector&.seqno, flushed(state, more)))
           @next_round = Command.monotonic + (reached && state.synced ? ROUND_SECONDS : SHORT_ROUND_SECONDS)
           more
         end

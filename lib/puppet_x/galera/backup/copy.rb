@@ -68,7 +68,11 @@ module PuppetX
             'member' => @repository.config.member, 'started' => started.getutc.iso8601, 'version' => status.version,
             'started_by' => status.started_by, 'settings' => Manifest::SETTINGS.zip(values.split).to_h,
             'plugins' => plugins, 'unreplicated' => UnreplicatedTables.of(@server, timeout: query_timeout),
-            'encryption_keys' => EncryptionKeys.used { |query| @server.execute("#{query};\n", timeout: query_timeout) } }
+            'encryption_keys' => encryption_keys }
+        end
+
+        def encryption_keys
+          EncryptionKeys.used { |query| @server.execute("#{query};\n", timeout: query_timeout) }
         end
 
         def check_program(status)

@@ -46,6 +46,10 @@ module PuppetX
           /ExpiredToken|InvalidToken/ => 'renew s3_session_token and its access key',
           /to open.*SignatureDoesNotMatch/ =>
             'the service changes a signed header, as Google does: set s3-provider or s3-v2-auth in rclone_options',
+          # Newer versions sign that header in every request.
+          /api error SignatureDoesNotMatch/ =>
+            'check s3_access_key_id and s3_secret_access_key. If the service changes a signed header, as Google ' \
+            'does, set s3-provider or s3-v2-auth in rclone_options',
           /proxyconnect|Proxy ?Authentication/ => 'check s3_proxy',
           /x509:/ => "add the server's CA to the system's trust store, or set ca-cert in rclone_options",
           /InvalidAccessKeyId|SignatureDoesNotMatch|AccessDenied|Forbidden/ =>

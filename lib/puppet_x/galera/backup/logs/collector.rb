@@ -74,7 +74,7 @@ module PuppetX
           def seal
             return unless @writer.seal(@clock.call, @cursor && File.basename(@cursor[:file])) { @source.unlogged }
 
-            @spool.write('cursor', @cursor.merge(checked: @checked))
+            @spool.write('cursor', @cursor.merge(checked: @checked, reservations: @writer.local.reservations.standing))
           end
 
           def close
@@ -93,6 +93,7 @@ module PuppetX
 
             @offset = cursor['offset']
             @chain = Chain.new(cursor['chain'])
+            @writer.local.reservations.standing = cursor.fetch('reservations', {})
           rescue Errno::ENOENT, Binlog::Unreadable
             lose_log
           end

@@ -53,7 +53,6 @@ module PuppetX
           end
 
           def move_to(segment)
-            segment.reservations = @reservations.take
             segment.local = @count
             segment.local_tables = @tables.shift(@tables.size) if @tables.any?
             segment.local_ddl = @ddl.shift(@ddl.size) if @ddl.any?

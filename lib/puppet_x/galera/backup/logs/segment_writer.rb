@@ -79,11 +79,10 @@ module PuppetX
             segment = @segment
             segment.closed = @closed = [now, @closed + 1].max
             segment.name = "#{segment.closed}-#{SecureRandom.hex(8)}"
-            @local.move_to(segment)
+            note_writes(segment)
             accounts, segment.plugins = yield
             note_accounts(segment, accounts) if accounts
             segment.file = file
-            segment.tables = @tables.keys if @tables.size <= MAX_TABLES
             @spool.add(segment, @out.path)
             File.unlink(@out.path)
             @segment = nil
@@ -111,6 +110,12 @@ module PuppetX
           def note_accounts(segment, checksums)
             segment.accounts_changed = true unless @accounts.all?(checksums)
             @accounts = [@accounts.last, checksums].compact
+          end
+
+          def note_writes(segment)
+            @local.move_to(segment)
+            segment.reservations = @local.reservations.take(@tables.keys)
+            segment.tables = @tables.keys if @tables.size <= MAX_TABLES
           end
 
           def note_tables(group)

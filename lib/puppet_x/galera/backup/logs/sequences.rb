@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../../mariadb/sql'
+require_relative 'reservations'
 require_relative 'route'
 
 module PuppetX
@@ -43,10 +44,10 @@ module PuppetX
             last < origin && ddl_on(reservation['table']).any? { |position| position > last && position <= origin }
           end
 
-          # The Positions after the statements that may give this name to another sequence, or restart it
+          # The Positions after the statements that may redefine it
           def ddl_on(name)
             (@ddl ||= {})[name] ||= begin
-              pattern = /\b(SEQUENCE|RENAME)\b.*(?<![\w$])#{Regexp.escape(name)}(?![\w$])/i
+              pattern = Reservations.redefinition(name)
               @history.segments.flat_map(&:main_runs).flat_map do |run|
                 run.statements.each_with_index.filter_map do |statement, index|
                   Position.new(run.after.to_i, index + 1) if pattern.match?(statement.text)
