@@ -41,7 +41,7 @@ module PuppetX
           end
 
           def self.parse(map, event)
-            type = event.getbyte(4)
+            type = event.getbyte(4).to_i
             image = event.getbyte(TableMap::PREFIX + 1)
             return unless [WRITE, COMPRESSED_WRITE].include?(type) && IMAGES.include?(image)
 

@@ -15,7 +15,7 @@ module PuppetX
 
           def self.statement?(query)
             text = query.b.gsub(QUOTED, ' ')
-            VALUE.match?(text[FILLS, 1]) || OWN_ROLE.match?(text)
+            VALUE.match?(text[FILLS, 1].to_s) || OWN_ROLE.match?(text)
           end
         end
       end
