@@ -17,8 +17,9 @@ module PuppetX
           FROM information_schema.INNODB_SYS_TABLES
           WHERE FLAG & 64 AND SPACE > 0 AND NAME NOT RLIKE '/(#sql|FTS_[0-9a-f]{16}_)'
         SQL
-        AS_IT_IS = "SET STATEMENT sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES', foreign_key_checks = 0, " \
-                   'check_constraint_checks = 0, system_versioning_alter_history = KEEP FOR'
+        # Without NO_DIR_IN_CREATE, MariaDB 11.8 puts a partition back beside the running server's file.
+        AS_IT_IS = "SET STATEMENT sql_mode = 'NO_DIR_IN_CREATE,NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES', " \
+                   'foreign_key_checks = 0, check_constraint_checks = 0, system_versioning_alter_history = KEEP FOR'
 
         # +session+: of a server with --skip-symbolic-links.
         def self.rebuild(session, progress)
