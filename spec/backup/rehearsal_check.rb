@@ -120,6 +120,12 @@ RSpec.describe PuppetX::Galera::Backup::RehearsalRun do
     expect(status.read).to include('results' => include('last' => nil), 'error' => include('text' => /has room for/))
   end
 
+  it 'fails with the last words of a private server that dies' do
+    next_backup
+    stub_const("#{logs}::Applier::OPTIONS", [*logs::Applier::OPTIONS, '--default-storage-engine=absent'])
+    expect(reported_problem).to match(/\Athe temporary mariadbd .*storage engine: absent/)
+  end
+
   it 'does not rehearse across a known gap' do
     cluster.everywhere('SET wsrep_osu_method = RSU; ALTER TABLE orders ADD tax INT')
     next_backup

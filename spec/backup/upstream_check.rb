@@ -15,7 +15,7 @@ RSpec.describe "a restore after one of MariaDB's tests" do
   quiet = ArchivedCluster::QUIET
   debian = File.read('/etc/debian_version').to_i
   folder = "build/upstream/debian#{debian}"
-  tests = Upstream::TestFile.select(Dir.glob("#{folder}/package/usr/share/*/*-test").fetch(0), 100, debian % 2)
+  tests = Upstream::TestFile.select(Dir.glob("#{folder}/package/usr/share/*/*-test").fetch(0), 110, debian % 2)
   results = Upstream::Results.new(folder, tests.map(&:name))
   cluster = nil
   $stdout.sync = true
@@ -52,12 +52,19 @@ RSpec.describe "a restore after one of MariaDB's tests" do
     Differential::Dump.of(socket, force: true).reject { |line, _| line.match?(/ (DO|SELECT) SETVAL\(/) }
   end
 
-  # Returns how many statements have failed, and the seqno after them.
-  define_method(:feed) do |script, member|
+  # Returns how many statements have failed, and the seqno after them; nil if the cluster has not survived them.
+  define_method(:feed) do |test, member|
     _, errors, = Open3.capture3('timeout', '300', 'mariadb', '--no-defaults', '--skip-ssl', '--force', '--binary-mode',
                                 "--socket=#{cluster.members[member].server.socket}", '--default-character-set=utf8mb4',
-                                stdin_data: script, binmode: true)
+                                stdin_data: test.script.text, binmode: true)
     [errors.scan(/^ERROR \d+/).size, cluster.mark]
+  rescue RuntimeError, Puppet::Error
+    causes = cluster.errors.scrub.scan(/(?:Could not execute|Inconsistency detected|got signal).{0,150}/)
+    raise if causes.empty?
+
+    results.record(test.name, test.script.text,
+                   'verdict' => Upstream::Results::LOST_MEMBER, 'details' => causes, 'failed' => 0)
+    nil
   end
 
   # Returns the restored State, if there is one, and the problems.
@@ -80,27 +87,33 @@ RSpec.describe "a restore after one of MariaDB's tests" do
     e.text
   end
 
-  define_method(:run_together) do |batch, (client, first, second)|
+  define_method(:begin_with_backup) do |member|
     unless cluster&.whole?
       cluster&.stop
       cluster = ArchivedCluster.new
     end
     clean_up
-    cluster.back_up(on: first)
-    failed, seqnos = batch.map do |test|
-      feed(test.script.text, client)
-    rescue RuntimeError, Puppet::Error => e
-      raise "the cluster has failed in #{test.name}: #{e.message}\n#{cluster.errors.scrub.lines.grep(/ERROR/).join}"
-    end.transpose
-    cluster.back_up(on: second)
+    cluster.back_up(on: member)
+  end
+
+  define_method(:outcome_after_backup) do |member|
+    cluster.back_up(on: member)
     cluster.archive
     live = cluster.members.map { |name, one| Upstream::State.new(dump(one.server.socket), cluster.contents(name)) }
-    [Upstream::Outcome.new(live, *rehearse), failed, seqnos]
+    Upstream::Outcome.new(live, *rehearse)
   end
 
   # Tests share their backups. They run again in smaller groups if it is not clear which of them has caused what.
   define_method(:settle) do |batch, members|
-    outcome, failed, seqnos = run_together(batch, members)
+    next if batch.empty?
+
+    client, first, second = members
+    begin_with_backup(first)
+    fed = batch.lazy.map { |test| feed(test, client) }.take_while(&:itself).to_a
+    next settle(batch - [batch[fed.size]], members) if fed.size < batch.size
+
+    failed, seqnos = fed.transpose
+    outcome = outcome_after_backup(second)
     unless batch.one? || outcome.attributable?(batch.map { |test| test.script.suffix })
       puts "dividing #{batch.size} tests: #{outcome.verdict('').flatten.first(6).join("\n  ")}"
       next divide(batch, seqnos, outcome.refused_after).each { |part| settle(part, members) }
@@ -119,11 +132,15 @@ RSpec.describe "a restore after one of MariaDB's tests" do
 
   # The members of the client and of the two backups
   combinations = %w[db1 db2].repeated_permutation(3).to_a.rotate(4 * debian)
-  tests.each_slice(20).zip(combinations.cycle) do |batch, members|
+  tests.each_slice(22).zip(combinations.cycle) do |batch, members|
     it "has the cluster's contents or is refused: #{batch.map(&:name).join(', ')}" do
       waiting = batch.reject { |test| results.passed?(test.name) }
-      settle(waiting, members) if waiting.any?
+      alone = waiting.select { |test| results.refused_before?(test.name) || test.script.unreplicated_ddl? }
+      [waiting - alone, *alone.each_slice(1)].each { |part| settle(part, members) }
       expect(batch.map(&:name).reject { |name| results.passed?(name) }).to eq([])
+    rescue StandardError => e
+      puts e.full_message(highlight: false).lines.first(10) # RSpec shows it only at the end
+      raise
     end
   end
 end

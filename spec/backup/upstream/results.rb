@@ -9,6 +9,7 @@ module Upstream
   # The verdict on each test, and the SQL that it ran. A verdict counts until the code changes.
   class Results
     FAILURES = ['wrong', 'false alarm'].freeze
+    LOST_MEMBER = 'not restored, because Galera itself has lost a member'
     CODE = '{lib/puppet_x,spec/backup,spec/support}/**/*.rb'
 
     def initialize(folder, names)
@@ -27,6 +28,11 @@ module Upstream
     def passed?(name)
       result = read(name)
       !result.nil? && !FAILURES.include?(result['verdict'])
+    end
+
+    # Also with other code
+    def refused_before?(name)
+      stored(name).to_h.fetch('verdict', '').start_with?('refused')
     end
 
     def summary
@@ -48,9 +54,14 @@ module Upstream
       File.join(@folder, "#{name.tr('/', '.')}.#{extension}")
     end
 
+    def stored(name)
+      JSON.parse(File.read(path(name, 'json'))) if File.exist?(path(name, 'json'))
+    end
+
+    # The product has no part in the loss of a member.
     def read(name)
-      result = JSON.parse(File.read(path(name, 'json'))) if File.exist?(path(name, 'json'))
-      result if result && result['code'] == @code
+      result = stored(name)
+      result if result && (result['code'] == @code || result['verdict'] == LOST_MEMBER)
     end
   end
 end

@@ -28,6 +28,10 @@ module Upstream
       @statements = statements.grep(WRITES).grep_v(FOREIGN).map { |text| text.gsub(OTHER_ENGINE, '\1InnoDB') }
     end
 
+    def unreplicated_ddl?
+      statements.any?(/\AALTER\s+(PROCEDURE|FUNCTION)/i)
+    end
+
     # For the client
     def text
       @drops = 0

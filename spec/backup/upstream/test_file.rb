@@ -92,7 +92,7 @@ module Upstream
     end
 
     def expand(text)
-      text.gsub(/\$\w+/) { |variable| @variables.fetch(variable[1..], variable) }
+      text.gsub(/\$\w+/) { |variable| @variables.fetch(variable[1..], '') }
     end
 
     # Not those that only check the server's features, or wait

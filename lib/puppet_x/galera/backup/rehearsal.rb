@@ -77,6 +77,8 @@ module PuppetX
             BusySequences.new(@repository, @to, progress).among(sequences)
           end
           "after the replay #{Logs::Omissions.list(differences)}" if differences.any?
+        rescue Snapshot::PrivateServer::Died => e
+          e.message.split.join(' ')
         rescue Logs::Replay::Failed, Damaged => e
           return e.text if @repository.backups.map(&:id).include?(@from.id)
 
