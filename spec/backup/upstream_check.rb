@@ -19,6 +19,7 @@ RSpec.describe "a restore after one of MariaDB's tests" do
   results = Upstream::Results.new(folder, tests.map(&:name))
   cluster = nil
   $stdout.sync = true
+  ENV['GOGC'] = 'off' # rclone is started very often
 
   before(:context) do
     system('cp -a /var/lib/mysql /tmp && mount -t tmpfs -o mode=755 tmpfs /var/lib && mv /tmp/mysql /var/lib',
@@ -110,7 +111,7 @@ RSpec.describe "a restore after one of MariaDB's tests" do
     client, first, second = members
     begin_with_backup(first)
     fed = batch.lazy.map { |test| feed(test, client) }.take_while(&:itself).to_a
-    next settle(batch - [batch[fed.size]], members) if fed.size < batch.size
+    next settle(batch.rotate(fed.size).drop(1), members) if fed.size < batch.size
 
     failed, seqnos = fed.transpose
     outcome = outcome_after_backup(second)
@@ -132,11 +133,12 @@ RSpec.describe "a restore after one of MariaDB's tests" do
 
   # The members of the client and of the two backups
   combinations = %w[db1 db2].repeated_permutation(3).to_a.rotate(4 * debian)
-  tests.each_slice(22).zip(combinations.cycle) do |batch, members|
+  alone, together = tests.sort_by(&:name).partition { |test| test.script.unreplicated_ddl? }
+  [*together.each_slice(22), *alone.each_slice(1)].zip(combinations.cycle) do |batch, members|
     it "has the cluster's contents or is refused: #{batch.map(&:name).join(', ')}" do
       waiting = batch.reject { |test| results.passed?(test.name) }
-      alone = waiting.select { |test| results.refused_before?(test.name) || test.script.unreplicated_ddl? }
-      [waiting - alone, *alone.each_slice(1)].each { |part| settle(part, members) }
+      refused, others = waiting.partition { |test| results.refused_before?(test.name) }
+      [others, *refused.each_slice(1)].each { |part| settle(part, members) }
       expect(batch.map(&:name).reject { |name| results.passed?(name) }).to eq([])
     rescue StandardError => e
       puts e.full_message(highlight: false).lines.first(10) # RSpec shows it only at the end

@@ -10,6 +10,8 @@ module Differential
                  --ignore-table-data=shop.local_1 --ignore-table-data=shop.local_2].freeze
     # These differ between the members of any cluster.
     OWN = / AUTO_INCREMENT=\d+|(?<=PRESERVE )(ENABLE|DISABLE ON SLAVE|DISABLE)/.freeze
+    # Such rows have the ids of each server's own transactions.
+    BY_TRANSACTION = /unsigned GENERATED ALWAYS AS ROW START.*?(?=^CREATE |\z)/m.freeze
 
     # How often each line occurs in each schema. A RENAME that fails still quotes a table's name in its triggers.
     # +force+: it goes on after an object that it cannot read.
@@ -17,7 +19,8 @@ module Differential
       out, errors, status = Open3.capture3('mariadb-dump', *OPTIONS, *('--force' if force), "--socket=#{socket}")
       raise errors unless status.success? || (force && out.include?('CREATE DATABASE'))
 
-      lines = out.scrub.gsub(OWN, '').gsub(/ TRIGGER .*/) { |text| text.delete('`"') }.lines(chomp: true)
+      shared = out.scrub.gsub(OWN, '').gsub(BY_TRANSACTION) { |table| table.gsub(/^INSERT .*\n/, '') }
+      lines = shared.gsub(/ TRIGGER .*/) { |text| text.delete('`"') }.lines(chomp: true)
       schema = 'mysql'
       lines.map { |line| "#{schema = line[/\A(?:USE|CREATE DATABASE) .*?`(.*?)`/, 1] || schema}: #{line}" }.tally
     end

@@ -29,7 +29,7 @@ module Upstream
     end
 
     def unreplicated_ddl?
-      statements.any?(/\AALTER\s+(PROCEDURE|FUNCTION)/i)
+      statements.any?(/\AALTER\s+(PROCEDURE|FUNCTION|.*\bTABLESPACE)/im)
     end
 
     # For the client
