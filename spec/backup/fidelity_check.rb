@@ -132,6 +132,13 @@ RSpec.describe 'restored data' do
     expect_as_members('SELECT * FROM mysql.roles_mapping')
   end
 
+  it 'has what follows a routine whose logged text is cut off' do
+    after_backup("SET sql_mode = ORACLE; EXECUTE IMMEDIATE 'CREATE PROCEDURE shop.run AS BEGIN NULL; END shop.run'; " \
+                 'INSERT INTO orders VALUES (2, 2)')
+    expect(cluster.everywhere("SELECT name FROM mysql.proc WHERE db = 'shop'")).to eq(['run', ''])
+    expect_as_members('SELECT * FROM orders')
+  end
+
   it 'survives the rebuild of tables that had a DATA DIRECTORY' do
     system('install', '-d', '-omysql', '/srv/db1', '/srv/db2', exception: true)
     cluster.members.each_key { |name| cluster.sql(<<~SQL, on: name) }

@@ -19,7 +19,6 @@ RSpec.describe "a restore after one of MariaDB's tests" do
   results = Upstream::Results.new(folder, tests.map(&:name))
   cluster = nil
   $stdout.sync = true
-  ENV['GOGC'] = 'off' # rclone is started very often
 
   before(:context) do
     system('cp -a /var/lib/mysql /tmp && mount -t tmpfs -o mode=755 tmpfs /var/lib && mv /tmp/mysql /var/lib',
@@ -92,6 +91,7 @@ RSpec.describe "a restore after one of MariaDB's tests" do
     unless cluster&.whole?
       cluster&.stop
       cluster = ArchivedCluster.new
+      cluster.everywhere("SET GLOBAL wsrep_provider_options = 'repl.causal_read_timeout=PT10M'", schema: nil)
     end
     clean_up
     cluster.back_up(on: member)

@@ -34,7 +34,8 @@ module PuppetX
           OWN_ACCOUNT = /\b(?:TO|FROM|USER)\s+['"`]?galera_(?:probe|watch)(?![\w$.-])[^,]*\z/i.freeze
           # Galera's applier ignores DDL that fails. These errors occur there if a statement needs what only its own
           # session or member has: a temporary or unreplicated table, or CURRENT_USER and the roles granted to it.
-          ONLY_AT_ORIGIN = [1017, 1133, 1146, 1959, 1961, 1962].freeze
+          # MariaDB also cuts the text of a routine that ends with `END schema.name`, which is then a syntax error.
+          ONLY_AT_ORIGIN = [1017, 1064, 1133, 1146, 1959, 1961, 1962].freeze
           STALL_SECONDS = 600
           SHORTEST_POLL = 0.002
           LONGEST_POLL = 0.1
