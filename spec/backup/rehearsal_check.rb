@@ -97,6 +97,25 @@ RSpec.describe PuppetX::Galera::Backup::RehearsalRun do
                                    '`shop`.`up` would give out used numbers again')
   end
 
+  it 'counts an AUTO_INCREMENT as behind only if the rows have reached it' do
+    cluster.sql('CREATE TABLE ids (id BIGINT UNSIGNED AUTO_INCREMENT PRIMARY KEY); INSERT INTO ids VALUES (1); ' \
+                'BEGIN; INSERT INTO ids VALUES (900); ROLLBACK')
+    cluster.mark
+    ahead = cluster.contents('db1')
+    expect(cluster.contents('db2').differences(ahead)).to eq([])
+    cluster.sql('INSERT INTO ids VALUES (~0)')
+    expect(cluster.contents('db1').counters.behind(ahead.counters).size).to eq(1)
+  end
+
+  it 'passes, as does the verification, with objects that refer to what was dropped' do
+    cluster.sql('CREATE SEQUENCE s NOCACHE; CREATE TABLE t (id INT AUTO_INCREMENT KEY, n INT DEFAULT NEXTVAL(s)); ' \
+                'INSERT INTO t () VALUES (); DROP SEQUENCE s; CREATE VIEW v AS SELECT * FROM orders; ' \
+                'DROP TABLE orders; CREATE TABLE merged (id INT) ENGINE = MERGE UNION = (orders)')
+    manifest = cluster.repository.backup(next_backup)
+    ArchivedCluster::BACKUP::Verification.new(cluster.repository, ArchivedCluster::QUIET).call(manifest)
+    expect(reported_problem).to be_nil
+  end
+
   it 'passes if a transaction that is open during the backup has drawn from a sequence' do
     cluster.sql('CREATE SEQUENCE numbers START WITH 5 NOCACHE')
     cluster.mark
