@@ -145,6 +145,18 @@ RSpec.describe PuppetX::Galera::Backup::RehearsalRun do
     expect(reported_problem).to match(/\Athe temporary mariadbd .*storage engine: absent/)
   end
 
+  it 'passes with the backups and the archive of release 0.4.0' do
+    skip 'they are of MariaDB 10.11' unless cluster.sql('SELECT VERSION()').start_with?('10.11.')
+    FileUtils.cp_r('spec/fixtures/backups/0.4.0', '/srv/released')
+    backup = ArchivedCluster::BACKUP
+    config = backup::Config.new('name' => 'nightly', 'cluster' => 'cluster_1', 'member' => 'db1',
+                                'repository' => '/srv/released', 'key' => 'a throwaway key for tests only')
+    repository = backup::Repository.new(config)
+    allow(repository).to receive(:write) # it is another cluster's
+    result = backup::Rehearsal.new(repository, *repository.backups.last(2)).call(ArchivedCluster::QUIET)
+    expect(result).to have_attributes(problem: nil, tables: be_positive, transactions: be_positive)
+  end
+
   it 'does not rehearse across a known gap' do
     cluster.everywhere('SET wsrep_osu_method = RSU; ALTER TABLE orders ADD tax INT')
     next_backup

@@ -113,8 +113,10 @@ RSpec.describe "a restore after one of MariaDB's tests" do
     fed = batch.lazy.map { |test| feed(test, client) }.take_while(&:itself).to_a
     next settle(batch.rotate(fed.size).drop(1), members) if fed.size < batch.size
 
-    failed, seqnos = fed.transpose
-    outcome = outcome_after_backup(second)
+    judge(batch, members, outcome_after_backup(second), *fed.transpose)
+  end
+
+  define_method(:judge) do |batch, members, outcome, failed, seqnos|
     unless batch.one? || outcome.attributable?(batch.map { |test| test.script.suffix })
       puts "dividing #{batch.size} tests: #{outcome.verdict('').flatten.first(6).join("\n  ")}"
       next divide(batch, seqnos, outcome.refused_after).each { |part| settle(part, members) }

@@ -196,6 +196,13 @@ RSpec.describe PuppetX::Galera::Comparison do
         .to match_array(PlantedDifferences::NAMES)
     end
 
+    it 'goes on if a member cannot read a system table' do
+      cluster.local('db2', 'RENAME TABLE mysql.event TO mysql.galera_aside')
+      expect(compare['differences']).to match([/\A`mysql`.`event` .* on db2/, 'event `shop`.`e` is missing on db2'])
+    ensure
+      cluster.local('db2', 'RENAME TABLE mysql.galera_aside TO mysql.event')
+    end
+
     it 'compares columns, indexes and rows with a member of release 0.4.0' do
       cluster.local('db2', 'UPDATE shop.accounts SET amount = 1')
       program = 'g = PuppetX::Galera; server = g::Server.new(command: Struct.new(:options).new([ARGV[0]])); ' \

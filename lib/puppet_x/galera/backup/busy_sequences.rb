@@ -40,7 +40,7 @@ module PuppetX
         def changed(leg, path)
           @progress.call('checking which sequences were in use')
           names = {}
-          Logs::LegReader.new(details: true).each_group(leg, path) do |group, *|
+          Logs::LegReader.new(details: true).each_group(leg, path) do |group|
             group.maps.each { |map, _, _| names[[map.schema, map.table]] = true }
           end
           names.keys.map { |parts| parts.map { |part| part.unpack1('H*').upcase }.join('.') }

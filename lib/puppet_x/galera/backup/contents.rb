@@ -15,7 +15,7 @@ module PuppetX
         # +session+ must escape its values, as that of a private server does.
         def initialize(session, progress)
           entries = Comparison::Description.read_in(session) { progress.call('reading the definitions') }
-          tables = entries.values.grep(Comparison::Table)
+          tables = entries.values.filter_map { |entry| entry if entry.is_a?(Comparison::Table) }
           @definitions = entries.transform_values(&:summary)
           @rows = checksums(session, tables.select { |table| table.rows? && table.replicated? }, progress)
           @counters = Counters.new(session, tables)

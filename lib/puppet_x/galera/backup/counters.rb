@@ -34,7 +34,7 @@ module PuppetX
         # The keys of those that would give out numbers which the +expected+ ones have passed
         def behind(expected)
           late = sequences.select do |key, (cycles, value, rounding)|
-            ([cycles, value + rounding] <=> expected.sequences[key]&.first(2)) == -1
+            ([cycles, value + rounding] <=> expected.sequences[key]&.take(2)) == -1
           end
           late.keys + (overtaken - expected.overtaken)
         end

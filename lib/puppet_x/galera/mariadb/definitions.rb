@@ -28,7 +28,7 @@ module PuppetX
 
         # {key => text}, also for these +tables+. The texts have secrets.
         def read(tables)
-          objects = SOURCES.flat_map { |source, (kind, *names)| rows(source, kind.to_s, names) }
+          objects = SOURCES.flat_map { |source, words| rows(source, words.fetch(0), words.drop(1)) }
           objects.group_by(&:first).transform_values { |rows| rows.map(&:last).sort.join("\n") }
                  .merge(tables.to_h { |table| ["definition:#{table.key}", create_statement(table)] })
         end
@@ -36,25 +36,33 @@ module PuppetX
         private
 
         def query(statement)
-          @session.query(statement, timeout: nil) { @tick.call }
+          @session.query(Sql.guarded(statement), timeout: nil) { @tick.call }
         end
 
         def create_statement(table)
           show = "SET STATEMENT sql_mode = '#{Exclusions::SQL_MODE}', sql_quote_show_create = ON " \
                  "FOR SHOW CREATE TABLE #{Table.quoted(table.key)}"
-          text = query(Sql.guarded(show)).join("\t").sub(Exclusions::COUNTER, '')
-          table.type == 'SEQUENCE' ? text + query(Sql.guarded(show.sub('CREATE TABLE', 'CREATE SEQUENCE'))).join : text
+          text = query(show).join("\t").sub(Exclusions::COUNTER, '')
+          table.type == 'SEQUENCE' ? text + query(show.sub('CREATE TABLE', 'CREATE SEQUENCE')).join : text
         end
 
-        # The key comes last, so that no text of a user can pass for the end of the answer.
+        # The key comes last, so that no text of a user can pass for the end of the answer. The system table has an
+        # entry of its own, which differs where it cannot be read.
         def rows(source, kind, names)
           columns = query("SHOW COLUMNS FROM #{source}").map { |row| row.fetch(0).downcase } - Exclusions::COLUMNS
           key = "CONCAT_WS('.', #{names.map { |name| "HEX(#{name})" }.join(', ')})"
           found = query("SELECT #{columns.map { |name| Sql.identifier(name) }.join(', ')}, #{key} FROM #{source} " \
                         "WHERE #{condition(kind, names.fetch(0))}")
-          found.map do |row|
-            ["#{kind}:#{row.pop}", source == 'mysql.global_priv' ? account(row.fetch(2)) : row.join("\t")]
-          end
+          errors, objects = found.partition { |row| row.size == 2 }
+          objects.map { |row| object(source, kind, row) } << ["definition:#{key_of(source)}", errors.join]
+        end
+
+        def object(source, kind, row)
+          ["#{kind}:#{row.pop}", source == 'mysql.global_priv' ? account(row.fetch(2)) : row.join("\t")]
+        end
+
+        def key_of(source)
+          source.split('.').map { |name| name.unpack1('H*').to_s.upcase }.join('.')
         end
 
         def condition(kind, schema)
