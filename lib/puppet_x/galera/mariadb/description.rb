@@ -41,7 +41,7 @@ module PuppetX
         def self.read(server, attempts = ATTEMPTS, &tick)
           Session.new(server, raw: false).until_closed { |session| read_in(session, &tick) }
         rescue Session::Failed => e
-          ABORTED_BY_DDL.include?(e.number) && (attempts -= 1).positive? ? retry : raise
+          ABORTED_BY_DDL.include?(e.number.to_i) && (attempts -= 1).positive? ? retry : raise
         end
 
         # +session+ must escape its values.
