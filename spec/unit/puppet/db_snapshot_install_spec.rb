@@ -56,6 +56,19 @@ RSpec.describe 'The type db_snapshot_install' do
     expect(finished).to be(true)
   end
 
+  it 'finishes a download before runtimeout ends the run' do
+    fake_file_server = instance_double(Puppet::HTTP::Service::FileServer)
+    allow(fake_file_server).to receive(:get_file_content) do |**, &receiver|
+      receiver.call('select ')
+      Thread.new(Thread.current) { |run| run.raise(Puppet::Agent::RunTimeoutError) }.join
+      receiver.call("1;\n")
+    end
+    Puppet.override(http_session: instance_double(Puppet::HTTP::Session, route_to: fake_file_server)) do
+      expect { apply(source: 'puppet://localhost/dumps/shop.sql') }.to raise_error(Puppet::Agent::RunTimeoutError)
+    end
+    expect(installation).to have_received(:install)
+  end
+
   it 'writes and stops nothing for a wrong checksum' do
     state.release
     expect(apply(sha256: 'AB' * 32).failed).to be true

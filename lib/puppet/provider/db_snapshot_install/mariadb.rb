@@ -24,13 +24,7 @@ Puppet::Type.type(:db_snapshot_install).provide(:mariadb) do
   def sha256=(value)
     check_mariadb
     state.prepare
-    source = PuppetX::Galera::Snapshot::Source.new(resource[:source], environment: environment, directory: state.path)
-    source.verified(value) do |path|
-      format = PuppetX::Galera::Snapshot::Format.new(path, source: resource[:source], expected: resource[:format])
-      stop_and_hold
-      about = { 'title' => resource.title, 'sha256' => value }
-      beyond_runtimeout { installation.install(path, format, about, schema: resource[:schema]) }
-    end
+    beyond_runtimeout { fetch_and_install(value) }
   end
 
   def say_left_alone
@@ -53,9 +47,19 @@ Puppet::Type.type(:db_snapshot_install).provide(:mariadb) do
 
   private
 
-  # The next run would begin again, and never finish either. A stall still ends the work.
+  # The next run would begin again, and never finish either. A stall still ends the work: for a download that is
+  # Puppet's http_read_timeout.
   def beyond_runtimeout(&work)
     Thread.handle_interrupt(Puppet::Agent::RunTimeoutError => :never, &work)
+  end
+
+  def fetch_and_install(sha256)
+    source = PuppetX::Galera::Snapshot::Source.new(resource[:source], environment: environment, directory: state.path)
+    source.verified(sha256) do |path|
+      format = PuppetX::Galera::Snapshot::Format.new(path, source: resource[:source], expected: resource[:format])
+      stop_and_hold
+      installation.install(path, format, { 'title' => resource.title, 'sha256' => sha256 }, schema: resource[:schema])
+    end
   end
 
   def check_mariadb
