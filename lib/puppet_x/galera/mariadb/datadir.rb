@@ -166,8 +166,8 @@ module PuppetX
       # The position InnoDB recovers to, by a run of mariadbd that ends by itself. No server may run meanwhile.
       # nil when it could not be found; the caller must take that as unknown. +command+: how the server is called. The
       # block gets the position as mariadbd takes it at its start.
-      def recover_position(command, runner: Command)
-        result = command.run(last: ["--datadir=#{path}", "--socket=#{RECOVERY_SOCKET}", *RECOVERY_OPTIONS],
+      def recover_position(command, runner: Command, options: [])
+        result = command.run(last: ["--datadir=#{path}", "--socket=#{RECOVERY_SOCKET}", *RECOVERY_OPTIONS, *options],
                              timeout: RECOVERY_STALL, runner: runner)
         found = RECOVERED.match(result.err) || RECOVERED.match(result.out)
         if result.ok? && found

@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../system/kernel_files'
 require_relative 'server_program'
 
 module PuppetX
@@ -14,14 +15,11 @@ module PuppetX
       # As this module passes it to private servers and to `mariadb-backup --prepare`
       POOL = /\A--(?:innodb-buffer-pool-size|use-memory)=(\d+)M\z/.freeze
       PRIVATE = %w[--wsrep-provider=none --prepare --backup].freeze
-      # The files of cgroups v2 and v1
-      LIMITS = %w[memory.max memory.high memory.limit_in_bytes].freeze
-      USAGE = %w[memory.current memory.usage_in_bytes].freeze
 
       # +live_pool+: the bytes that the member's own server may use. If it is stopped, it can start at any time.
       def initialize(live_pool, root: '/')
         @live_pool = live_pool
-        @root = root
+        @kernel = KernelFiles.new(root)
       end
 
       # Negative if more is promised than the machine has.
@@ -36,18 +34,18 @@ module PuppetX
 
       # Without overcommitment, a large allocation of ours could make the next one of the live server fail.
       def available
-        free = kilobytes('proc/meminfo', 'MemAvailable')
-        return free unless read('proc/sys/vm/overcommit_memory').to_i == 2
+        free = @kernel.meminfo('MemAvailable')
+        return free unless @kernel.read('proc/sys/vm/overcommit_memory').to_i == 2
 
-        [free, kilobytes('proc/meminfo', 'CommitLimit') - kilobytes('proc/meminfo', 'Committed_AS')].min.to_i
+        [free, @kernel.meminfo('CommitLimit') - @kernel.meminfo('Committed_AS')].min.to_i
       end
 
       # The arguments and the resident bytes of each
       def programs
-        Dir.glob('proc/[0-9]*', base: @root).filter_map do |path|
-          next unless PROGRAMS.include?(read("#{path}/comm").chomp)
+        @kernel.processes.filter_map do |path|
+          next unless PROGRAMS.include?(@kernel.read("#{path}/comm").chomp)
 
-          [read("#{path}/cmdline").split("\0"), kilobytes("#{path}/status", 'RssAnon', 'HugetlbPages')]
+          [@kernel.read("#{path}/cmdline").split("\0"), @kernel.bytes("#{path}/status", 'RssAnon', 'HugetlbPages')]
         end
       end
 
@@ -57,37 +55,21 @@ module PuppetX
 
       # This process's cgroup, and all above it
       def cgroups
-        read('proc/self/cgroup').lines(chomp: true).grep(/\A\d+:(memory)?:/).flat_map do |line|
+        @kernel.read('proc/self/cgroup').lines(chomp: true).grep(/\A\d+:(memory)?:/).flat_map do |line|
           _, controller, path = line.split(':', 3)
           names = path.to_s.split('/').drop(1)
-          (0..names.size).map { |count| File.join('sys/fs/cgroup', controller.to_s, *names.first(count)) }
+          (0..names.size).map { |count| File.join(KernelFiles::CGROUPS, controller.to_s, *names.first(count)) }
         end
       end
 
       # Cached files count as usage, but give way.
       def room_in(cgroup)
-        limit = numbers(cgroup, LIMITS).min or return
-        stat = read("#{cgroup}/memory.stat")
+        limit = @kernel.memory_limit(cgroup) or return
+        stat = @kernel.read("#{cgroup}/memory.stat")
         cached = %w[active inactive].sum do |list|
           (stat[/^total_#{list}_file (\d+)/, 1] || stat[/^#{list}_file (\d+)/, 1]).to_i
         end
-        limit - numbers(cgroup, USAGE).sum + cached
-      end
-
-      def numbers(cgroup, files)
-        files.filter_map { |name| read("#{cgroup}/#{name}")[/\A\d+/]&.to_i }
-      end
-
-      # Their sum in bytes
-      def kilobytes(path, *fields)
-        text = read(path)
-        fields.sum { |field| text[/^#{field}:\s*(\d+) kB/, 1].to_i << 10 }
-      end
-
-      def read(path)
-        File.binread(File.join(@root, path))
-      rescue Errno::ENOENT, Errno::ESRCH
-        '' # a process that has ended, or a file of the other version of cgroups
+        limit - @kernel.memory_usage(cgroup) + cached
       end
     end
   end

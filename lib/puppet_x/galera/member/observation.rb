@@ -13,6 +13,7 @@ require_relative 'kept_copies'
 require_relative 'member_state'
 require_relative 'start_progress'
 require_relative 'workspace'
+require_relative '../mariadb/recovery_pool'
 require_relative '../mariadb/server'
 require_relative '../mariadb/server_program'
 require_relative '../mariadb/system_tables'
@@ -138,7 +139,8 @@ module PuppetX
       def recover
         @state.await_recovery
         CoordinatorLog.remove_unused(@datadir.path, @server.coordinator_log)
-        @datadir.recover_position(@server.command, runner: @state.recovery) do |found|
+        pool = RecoveryPool.options(@server.options)
+        @datadir.recover_position(@server.command, runner: @state.recovery, options: pool) do |found|
           @state.leave_position(found, @datadir.path)
         end
       end

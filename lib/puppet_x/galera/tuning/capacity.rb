@@ -3,6 +3,7 @@
 require 'etc'
 require_relative '../system/command'
 require_relative '../system/disk'
+require_relative '../system/kernel_files'
 
 module PuppetX
   module Galera
@@ -12,24 +13,24 @@ module PuppetX
         PROPERTIES = %w[MemoryMax MemoryHigh MemoryLimit CPUQuotaPerSecUSec Slice].freeze
         SECONDS = { 'us' => 1e-6, 'ms' => 1e-3, 's' => 1.0, 'min' => 60.0 }.freeze
         # A container sees its own limits at the top of the hierarchy, in version 2 or 1.
-        MEMORY_FILES = %w[memory.max memory.high memory/memory.limit_in_bytes].freeze
+        MEMORY_GROUPS = [KernelFiles::CGROUPS, "#{KernelFiles::CGROUPS}/memory"].freeze
         CPU_FILES = [%w[cpu.max], %w[cpu/cpu.cfs_quota_us cpu/cpu.cfs_period_us]].freeze
 
         def initialize(service, datadir, root: '/')
           @service = service
           @datadir = datadir
-          @root = root
+          @kernel = KernelFiles.new(root)
         end
 
         def memory
-          limits = MEMORY_FILES.map { |name| cgroup(name) } +
+          limits = MEMORY_GROUPS.map { |group| @kernel.memory_limit(group) } +
                    units.flat_map { |unit| unit.values_at('MemoryMax', 'MemoryHigh', 'MemoryLimit') }
-          [meminfo('MemTotal'), *limits.map(&:to_i).select(&:positive?)].min.to_i
+          [@kernel.meminfo('MemTotal'), *limits.map(&:to_i).select(&:positive?)].min.to_i
         end
 
         # What running programs have left
         def available_memory
-          meminfo('MemAvailable')
+          @kernel.meminfo('MemAvailable')
         end
 
         def cores
@@ -63,17 +64,8 @@ module PuppetX
         end
 
         def quota(files)
-          time, period = files.flat_map { |name| cgroup(name).split }
+          time, period = files.flat_map { |name| @kernel.read("#{KernelFiles::CGROUPS}/#{name}").split }
           period ? time.to_f / Integer(period) : 0.0
-        end
-
-        def meminfo(field)
-          File.read(File.join(@root, 'proc/meminfo'))[/^#{field}:\s*(\d+) kB/, 1].to_i << 10
-        end
-
-        def cgroup(name)
-          path = File.join(@root, 'sys/fs/cgroup', name)
-          File.exist?(path) ? File.read(path) : ''
         end
       end
     end

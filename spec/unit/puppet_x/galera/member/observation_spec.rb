@@ -13,7 +13,9 @@ RSpec.describe PuppetX::Galera::Observation do
   let(:datadir) { PuppetX::Galera::Datadir.new(File.join(directory, 'mysql')) }
   let(:state) { PuppetX::Galera::MemberState.new(File.join(directory, 'state'), File.join(directory, 'run')) }
   let(:unit) { instance_double(PuppetX::Galera::Unit, name: 'mariadb.service', look: look, start_position: nil) }
-  let(:server) { instance_double(PuppetX::Galera::Server, command: command, coordinator_log: nil, error_log: 'none') }
+  let(:server) do
+    instance_double(PuppetX::Galera::Server, command: command, coordinator_log: nil, error_log: 'none', options: [])
+  end
   let(:command) { instance_double(PuppetX::Galera::ServerCommand, program: File.join(directory, 'mariadbd')) }
   let(:look) { PuppetX::Galera::Unit::Look.new(active_state: 'inactive', main_pid: 0, job: false, restarts: 0) }
   let(:uuid) { 'e3c2ec68-e68e-11f1-bda3-a7f5841afcbc' }
@@ -101,6 +103,22 @@ RSpec.describe PuppetX::Galera::Observation do
     grastate(uuid, -1)
     allow(datadir).to receive(:recover_position).and_return(PuppetX::Galera::Datadir::Position.new(uuid, 41))
     expect(seen('state_uuid', 'seqno', 'own_seqno')).to eq([uuid, 41, 41])
+  end
+
+  # The spare megabytes and the user's options, beside a chosen pool of 3584 MB
+  { [7500] => [], [1500] => %w[640M], [-10] => %w[128M], [1500, '--innodb-buffer-pool-size=3G'] => [] }
+    .each do |(spare, *own), pool|
+    it "recovers with the pool #{pool.first || 'as it is'} if #{spare} MB are free, with #{own}" do
+      grastate(uuid, -1)
+      memory = PuppetX::Galera::SpareMemory
+      allow(memory).to receive(:new).and_return(instance_double(memory, bytes: spare << 20))
+      allow(server).to receive(:options).and_return(['--loose_innodb_buffer_pool_size=3584M', *own])
+      expect(command).to receive(:run) do |last:, **|
+        expect(last.join(' ').scan(/pool-size=(\S+)/).flatten).to eq(pool)
+        PuppetX::Galera::Command::Result.new(status: 0, out: '', err: "WSREP: Recovered position: #{uuid}:41")
+      end
+      expect(seen('seqno')).to eq([41])
+    end
   end
 
   it_behaves_like 'a remover of unused coordinator logs' do
