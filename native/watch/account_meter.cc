@@ -61,6 +61,10 @@ std::optional<TableSums> read_sums(Session& root, std::chrono::steady_clock::tim
   return sums;
 }
 
+constexpr const char* kAccountFile = "mysql/global_priv.MAD";
+
+std::filesystem::path datadir_of(int pid) { return "/proc/" + std::to_string(pid) + "/cwd"; }
+
 }  // namespace
 
 std::optional<bool> has_lost_accounts(Session& root) {
@@ -71,9 +75,15 @@ std::optional<bool> has_lost_accounts(Session& root) {
 bool has_empty_account_file(int pid) {
   constexpr std::uintmax_t kBitmapPageBytes = 8192;
   std::error_code unreadable;
-  const auto size =
-      std::filesystem::file_size("/proc/" + std::to_string(pid) + "/cwd/mysql/global_priv.MAD", unreadable);
+  const auto size = std::filesystem::file_size(datadir_of(pid) / kAccountFile, unreadable);
   return !unreadable && size == kBitmapPageBytes;
+}
+
+bool has_started_without_accounts(int pid) {
+  std::error_code no_file, not_ready;
+  const auto written = std::filesystem::last_write_time(datadir_of(pid) / kAccountFile, no_file);
+  const auto ready = std::filesystem::last_write_time(datadir_of(pid) / "galera-ready", not_ready);
+  return !no_file && !not_ready && written < ready && has_empty_account_file(pid);
 }
 
 std::optional<AccountSums> AccountMeter::measure(Session& root, std::int64_t seqno) {

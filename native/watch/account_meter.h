@@ -18,6 +18,8 @@ namespace plan::watch {
 [[nodiscard]] std::optional<bool> has_lost_accounts(Session& root);
 // For a server that denies all access. It is only a hint, because Aria may still have new rows in memory.
 [[nodiscard]] bool has_empty_account_file(int pid);
+// Whether that file has been empty since the server became ready, which proves that it has loaded no account.
+[[nodiscard]] bool has_started_without_accounts(int pid);
 
 class AccountMeter {
  public:

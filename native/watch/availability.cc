@@ -23,7 +23,10 @@ bool is_brief_donor(const Seen& seen) {
   return seen.answer.local_state == "Donor/Desynced" && seen.replication && seen.replication->desynced_seconds < kBriefDonorSeconds;
 }
 
+bool denies_everybody(const Answer& answer) { return answer.sql == Sql::denied && answer.no_accounts; }
+
 Availability judge(const std::optional<Seen>& seen, const AvailabilityRules& rules) {
+  if (seen && denies_everybody(seen->answer)) return {false, "The database server has no accounts."};
   // Load balancers look for the words "node is synced".
   if (!seen || seen->answer.sql == Sql::denied) return {true, "Cannot check whether this node is synced.", "available"};
   const Answer& answer = seen->answer;
@@ -62,6 +65,7 @@ std::string_view reader_access(const Seen& seen, const Availability& general) {
 }
 
 Fitness writer_fitness(Seen seen, AvailabilityRules rules, bool sends_clients_away) {
+  if (denies_everybody(seen.answer)) return Fitness::unfit;
   if (seen.answer.sql == Sql::denied) return sends_clients_away ? Fitness::unfit : Fitness::unknown;
   const bool full = std::exchange(seen.answer.connections_full, false);
   const bool donor = seen.answer.local_state == "Donor/Desynced";

@@ -161,7 +161,10 @@ Seen Observer::State::seen_with(Server server, Answer answer, const std::string&
   seen.gcache = gcache_meter.measure(seen.answer, Clock::now());
   seen.writes_stalled = stall_meter.is_stalled(seen.answer, Clock::now());
   if (prober) seen.probed = prober->poll(probe_target(last.main_pid, seen.answer)).value_or(Probed{});
-  if (seen.answer.sql == Sql::denied) seen.probed.accounts_lost = has_empty_account_file(last.main_pid);
+  if (seen.answer.sql == Sql::denied) {
+    seen.probed.accounts_lost = has_empty_account_file(last.main_pid);
+    seen.answer.no_accounts = has_started_without_accounts(last.main_pid);
+  }
   seen.full_disk = first_full(seen.answer.directories);
   seen.components = recorder.records();
   seen.last_run = last_run(agent);

@@ -27,5 +27,15 @@ TEST(AccountMeter, AMemberThatOnlyRemembersItsAccountsIsTheLastChoiceAsWriter) {
   EXPECT_EQ(writer_fitness(seen, {}, false), Fitness::reserve);
 }
 
+TEST(AccountMeter, AMemberThatDeniesItsWatcherLosesItsClientsOnlyIfItSurelyHasNoAccounts) {
+  Seen seen;
+  seen.answer.sql = Sql::denied;
+  seen.probed.accounts_lost = true;
+  EXPECT_TRUE(availability({seen}, {}).available);
+  seen.answer.no_accounts = true;
+  EXPECT_FALSE(availability({seen}, {}).available);
+  EXPECT_EQ(writer_fitness(seen, {}, false), Fitness::unfit);
+}
+
 }  // namespace
 }  // namespace plan::watch
