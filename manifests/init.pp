@@ -59,6 +59,18 @@ class galera (
     }
   }
 
+  file { "${libexec_directory}/sst":
+    * => $directory,
+  }
+
+  file { "${libexec_directory}/sst/rsync":
+    ensure  => file,
+    owner   => 'root',
+    group   => 'root',
+    mode    => '0755',
+    content => file('galera/rsync-for-sst'),
+  }
+
   # The decisions of `puppet galera emergency_start`, which runs without the Puppet Server.
   file { "${state_directory}/emergency-plan.json":
     ensure    => file,
@@ -112,7 +124,7 @@ class galera (
       owner   => 'root',
       group   => 'root',
       mode    => '0644',
-      content => epp('galera/apparmor.epp', { 'datadirs' => $datadirs }),
+      content => epp('galera/apparmor.epp', { 'datadirs' => $datadirs, 'libexec' => $libexec_directory }),
     }
 
     exec { 'include the rules of a Galera member for AppArmor':
@@ -150,7 +162,7 @@ class galera (
         'start_program' => "${libexec_directory}/start-mariadbd",
         'shell'         => $shell,
     }),
-    require => $programs.map |$program| { File["${libexec_directory}/${program}"] },
+    require => ($programs + ['sst/rsync']).map |$program| { File["${libexec_directory}/${program}"] },
   }
 
   file { "${dropin_directory}/50-galera.conf":

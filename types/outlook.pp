@@ -14,6 +14,8 @@
 # `releases`: the release of MariaDB that each member last reported.
 # `keys`: the cluster's keyring. Without one, it uses the certificates of `puppet`, has `requested` the members' key
 # states to create one, or is `undecided` before its first start.
+# `key_holders`: the nodes that were sent the keyring's newest authority.
+# `without_accounts`: the members that have lost their accounts, and should not be donors.
 type Galera::Outlook = Struct[{
   primaries              => Array[String[1]],
   Optional[welcome]      => Hash[String[1], String],
@@ -38,6 +40,8 @@ type Galera::Outlook = Struct[{
     next => String[1],
   }]],
 
+  Optional[key_holders]      => Array[String],
+  Optional[without_accounts] => Array[String],
   Optional[void_lines]       => Hash[String[1], Integer[1]],
   Optional[emergency_starts] => Hash[String[1], Integer[-1]],
 }]

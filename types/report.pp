@@ -18,6 +18,7 @@
 # `components`, `kept_copies`, `verdict`, `rebuilt`, `release`, `needs_upgrade`, `restore`: see `galera_observe`.
 # `unkept`: why its data could not be kept aside at the last attempt to replace it, and for which `Galera::Rebuild`.
 # `sst_methods`: the `wsrep_sst_method` of its `running` server, and the one for its `next` start.
+# `accounts_lost`: see `galera_observe`. `avoided_donors`: the members without accounts that it knows of.
 # `order`: the id of the `Galera::Order` that it has done.
 # `unreachable`: the members, by certname, that it could not reach lately, while its server waits to merge with them.
 type Galera::Report = Struct[{
@@ -63,6 +64,8 @@ type Galera::Report = Struct[{
   Optional[release]          => Optional[String],
   Optional[needs_upgrade]    => Optional[Boolean],
   Optional[sst_methods]      => Optional[Struct[{ running => String, next => String }]],
+  Optional[accounts_lost]    => Optional[Boolean],
+  Optional[avoided_donors]   => Optional[Array[String]],
   Optional[order]            => Optional[String],
   Optional[restore]          => Optional[Galera::Job_state],
 }]

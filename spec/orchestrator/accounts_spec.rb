@@ -43,6 +43,17 @@ RSpec.describe 'accounts and replicas in the status' do
     expect(rebuild(1, from: 2)).to include('gets all data from')
   end
 
+  it 'asks for agent runs until the members avoid a donor without accounts' do
+    runs = -> { cluster.members.overview['members'].map { |one| one['run'] } }
+    [1, 2].each { |number| cluster.member(number).synced(accounts_lost: false) } # db3 has an earlier release
+    cluster.see(1, accounts_lost: true)
+    expect(runs.call).to match([/lost its accounts/, nil, nil])
+    cluster.member(1).synced(accounts_lost: true, avoided_donors: [cluster.name(1)])
+    expect(runs.call).to match([nil, /donors change/, nil])
+    cluster.member(2).synced(accounts_lost: false, avoided_donors: [cluster.name(1)])
+    expect(runs.call).to all(be_nil)
+  end
+
   it 'warns before the rebuild of a replica' do
     cluster.see(3, replica: true)
     expect([2, 3].map { |number| rebuild(number).include?('is a replica') }).to eq([false, true])

@@ -61,6 +61,14 @@ RSpec.describe "a cluster's keys in the real daemon, with fake members" do
     expect([keys, notice]).to eq([own.merge('revision' => 7, 'current' => following), nil])
   end
 
+  it 'change once for a removal that only the members remember' do
+    holders = [*FakeMembers::NAMES.first(3), 'removed.example.com']
+    expect(confirm(1, 2, 3, keyring: own, holders: holders.first(3))).to eq(own)
+    following = confirm(2, holders: holders).fetch('next')
+    4.times { confirm(1, 2, 3) }
+    expect(keys).to eq(own.merge('revision' => 7, 'current' => following))
+  end
+
   it 'change for an excluded member only when its machine is gone' do
     confirm(1, 2, 3, keyring: own)
     cluster.member(1).synced(seqno: 42, cluster_size: 2)
@@ -84,10 +92,21 @@ RSpec.describe "a cluster's keys in the real daemon, with fake members" do
       expect(steps).to eq([[nil, 'puppet', made], ['puppet', made, nil], [nil, made, nil]])
     end
 
+    it 'close the port of rsync only when all servers have restarted' do
+      3.times { confirm(1, 2, 3) }
+      cluster.member(3).synced(invocation: 'first')
+      expect(confirm(1, 2, 3, stale_invocation: 'first')).to include('open_rsync' => true)
+      cluster.member(3).synced(invocation: 'second')
+      expect([keys['open_rsync'], notice]).to match([nil, /waits for db1/])
+      confirm(1, 2, 3)
+      expect(notice).to be_nil
+    end
+
     it 'are reported as changing until the last member has dropped the old ones, and has restarted' do
       3.times { confirm(1, 2, 3) }
       confirm(1, 2)
       expect(notice).to match(/waits for db3/)
+      cluster.member(3).synced(invocation: 'first')
       confirm(3, stale_invocation: 'first')
       found = %w[first second].map { |invocation| cluster.see(3, invocation: invocation).then { notice } }
       expect(found).to match([/restart.*db3/, nil])

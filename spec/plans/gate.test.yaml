@@ -92,6 +92,22 @@ tests:
         galera::host[db1]: donors($the_member_map) =~ /= db2,db3/ and !needs_turn()
     - expect: overview({})['members'][0]['rebuild'] == 'done'
 
+  a member is no preferred donor while it lacks its accounts:
+    - *formed
+    - resources:
+        db2: { Galera_observe: { data: { <<: *running, accounts_lost: true } } }
+    - run: db2
+    - run: db1
+      expect:
+        galera::host[db1]: donors($the_member_map) =~ /= db3,,db3/ and !needs_turn()
+    - expect: $nodes['db1'].report.avoided_donors == ['db2']
+    - resources:
+        db2: { Galera_observe: { data: *running } }
+    - run: db2
+    - run: db1
+      expect:
+        galera::host[db1]: donors($the_member_map) =~ /= db2,db3/
+
   a member that denies root access is rebuilt, too:
     - *formed
     - resources:

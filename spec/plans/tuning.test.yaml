@@ -48,6 +48,16 @@ tests:
       resources: *quiet
       expect: *has_good
 
+  stunnel and sst_tls may come in the same run:
+    - *formed
+    - run: db1
+      resources: { File: changed, Galera_observe: { data: { <<: *running, stunnel: false } } }
+    - run: db1
+      set: { sst_tls: true }
+      resources: { File: changed, Galera_observe: { data: { <<: *running, stunnel: true } } }
+      expect:
+        galera::host[db1]: $server.written =~ /ssl-mode = VERIFY_CA/
+
   a dynamic setting is applied and written without a turn:
     - *formed
     - run: db1

@@ -108,6 +108,16 @@ RSpec.describe 'start-mariadbd' do
     end
   end
 
+  it "has rsync ask for a password only if all peers use TLS with the module's keys" do
+    File.write(path('bin/mariadbd'), %(echo "keys=$GALERA_PEERS_HAVE_KEYS path=$PATH"\n), mode: 'a')
+    tls = "socket.ssl_ca=#{path('tls/ca.pem')}"
+    found = [tls, "#{tls};socket.dynamic=yes", 'a=b'].map do |options|
+      File.write(path('help'), "wsrep-on TRUE\nwsrep-provider /a.so\nwsrep-provider-options #{options}\n")
+      start.first[%r{keys=(\w*) path=[^:]*/files/sst:}, 1]
+    end
+    expect(found).to eq(['yes', '', ''])
+  end
+
   describe "Galera's timers" do
     let(:timers) { '--wsrep-provider-options=evs.join_retrans_period=PT0.1S;evs.inactive_check_period=PT0.1S' }
 

@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'spec_helper'
+require 'open3'
 require 'puppet'
 require_relative '../../support/certificates'
 
@@ -59,6 +60,34 @@ RSpec.describe 'The types of certificates' do
       [nil, *steps].each_with_index { |keys, member| install(keys, member) }
       expect((0..6).each_cons(2)).to all(satisfy { |one, other| accepts?(one, other) && accepts?(other, one) })
       expect([accepts?(3, 0), accepts?(6, 3)]).to eq([false, false])
+    end
+
+    # The real rsync, whose client starts the daemon on a pipe
+    def rsync_admits?(joiner, donor, peers_have_keys: 'yes')
+      skip 'rsync is not on this machine' unless Puppet::Util.which('rsync')
+
+      program = File.expand_path('../../../files/rsync-for-sst', __dir__)
+      File.write(path('rsyncd.conf'), "use chroot = no\nlog file = /dev/null\n[sst]\npath = /usr\n")
+      daemon = "GALERA_STATE_DIR=#{path(joiner.to_s)} #{program} --daemon --config #{path('rsyncd.conf')}"
+      output, status = Open3.capture2e({ 'GALERA_STATE_DIR' => path(donor.to_s), 'RSYNC_CONNECT_PROG' => daemon,
+                                         'GALERA_PEERS_HAVE_KEYS' => peers_have_keys, 'RSYNC_PASSWORD' => 'none' },
+                                       program, 'rsync://localhost/sst/')
+      raise output unless status.success? || output.include?('auth failed')
+
+      status.success?
+    end
+
+    it 'has rsync admit members that are one step apart, and no others' do
+      [nil, *steps].each_with_index { |keys, member| install(keys, "#{member}/tls") }
+      expect((0..6).each_cons(2)).to all(satisfy { |pair| rsync_admits?(*pair) && rsync_admits?(*pair.reverse) })
+      expect([rsync_admits?(3, 0), rsync_admits?(6, 3)]).to eq([false, false])
+    end
+
+    it 'leaves rsync open while a donor may have no password' do
+      install(steps[2], 'joiner/tls')
+      expect(rsync_admits?('joiner', 'donor', peers_have_keys: nil)).to be(true)
+      install(steps[3].merge('open_rsync' => true), 'joiner/tls')
+      expect(rsync_admits?('joiner', 'donor')).to be(true)
     end
 
     it "never copies Puppet's key for a new cluster, and keeps the keyring from others" do
@@ -136,6 +165,7 @@ RSpec.describe 'The types of certificates' do
       },
       /no certificate in PEM/ => -> { File.write(Puppet[:hostcert], '') },
       /there is no file/ => -> { File.unlink(Puppet[:hostcert]) },
+      /remove --Loose-ssl=Off/ => -> { options.push("--ssl_cert=#{path('tls/clients.pem')}", '--Loose-ssl=Off') },
       /remove --skip-ssl/ => -> { options.push("--ssl_cert=#{path('tls/clients.pem')}", '--skip-ssl') }
     }.each do |refusal, damage|
       it "keeps the last good copy, and says '#{refusal.source}'" do

@@ -31,15 +31,9 @@ Puppet::Type.type(:galera_certificate).provide(:mariadb) do
     unit.invocation if unit&.running?
   end
 
-  # Returns whether no server uses the old files any more. One that is starting has read them, and takes no SQL yet.
   def reload
     server = PuppetX::Galera::Server.new
-    status = server.status
-    reload_tls(server) if status.encrypts?
-    return true if status.sql == 'ok'
-    return invocation.nil? if status.sql == 'none'
-
-    raise Puppet::Error, "the database server still uses its old certificate: #{status.reason}"
+    PuppetX::Galera::Reload.in_server(server, resource[:service]) { |status| reload_tls(server) if status.encrypts? }
   end
 
   def reload_tls(server)

@@ -1,9 +1,10 @@
 # frozen_string_literal: true
 
 require 'fileutils'
+require_relative '../../../puppet_x/galera/mariadb/option'
 require_relative '../../../puppet_x/galera/mariadb/server'
-require_relative '../../../puppet_x/galera/mariadb/unit'
 require_relative '../../../puppet_x/galera/system/owned_file'
+require_relative '../../../puppet_x/galera/transfer/reload'
 require_relative '../../../puppet_x/galera/transfer/site_certificate'
 require_relative '../../../puppet_x/plan/expiry'
 
@@ -12,7 +13,7 @@ Puppet::Type.type(:galera_client_certificate).provide(:mariadb) do
 
   def current
     check_settings
-    copy.right?(pem) && !File.exist?(unread) ? :true : :false
+    copy.right?(pem) && !reload.pending? ? :true : :false
   rescue PuppetX::Galera::SiteCertificate::Unfit => e
     @refusal = e.message
     raise
@@ -20,13 +21,17 @@ Puppet::Type.type(:galera_client_certificate).provide(:mariadb) do
 
   def current=(_value)
     FileUtils.mkdir_p(File.dirname(resource[:path]), mode: 0o755)
-    PuppetX::Galera::Durable.write(unread, installed.to_s) unless File.exist?(unread)
+    reload.request(installed.to_s)
     copy.write(pem)
-    PuppetX::Galera::Durable.unlink(unread) if reload
+    reload.attempt do
+      PuppetX::Galera::Reload.in_server(server, resource[:service]) do
+        server.execute("SET SESSION wsrep_on = OFF; FLUSH LOCAL SSL;\n")
+      end
+    end
   end
 
   def plan_data
-    used = File.size?(unread) ? OpenSSL::X509::Certificate.new(File.read(unread)) : installed
+    used = reload.in_use ? OpenSSL::X509::Certificate.new(reload.in_use) : installed
     dates = used && { 'expires' => used.not_after.to_i,
                       'renew_from' => PuppetX::Plan::Expiry.warn_from(used.not_before..used.not_after).to_i }
     dates.to_h.merge('refusal' => @refusal).compact
@@ -47,9 +52,8 @@ Puppet::Type.type(:galera_client_certificate).provide(:mariadb) do
     OpenSSL::X509::Certificate.new(File.read(resource[:path])) if File.exist?(resource[:path])
   end
 
-  # It has the previous certificate while a running server may still use that.
-  def unread
-    "#{resource[:path]}.unread"
+  def reload
+    PuppetX::Galera::Reload.new("#{resource[:path]}.unread")
   end
 
   def server
@@ -60,16 +64,13 @@ Puppet::Type.type(:galera_client_certificate).provide(:mariadb) do
   def check_settings
     own = "--ssl_cert=#{resource[:path]}"
     later = server.options.drop_while { |option| option != own }.drop(1)
-    rival = later.grep(/\A--(loose[-_])?(ssl[-_](cert|key)=|(skip|disable)[-_]ssl\z|ssl=(0|off|false)\z)/i)
-                 .find { |option| !option.end_with?("=#{resource[:path]}") }
+    rival = later.find { |text| overrides?(PuppetX::Galera::Option.new(text)) }
     raise PuppetX::Galera::SiteCertificate::Unfit, "another option file overrides them: remove #{rival}" if rival
   end
 
-  # Returns whether no server uses the previous certificate any more. One that is starting takes no SQL yet.
-  def reload
-    return !PuppetX::Galera::Unit.new(resource[:service]).look.running? if server.status.sql == 'none'
+  def overrides?(option)
+    return option.value != resource[:path] if %w[ssl_cert ssl_key].include?(option.name)
 
-    server.execute("SET SESSION wsrep_on = OFF; FLUSH LOCAL SSL;\n")
-    true
+    option.stem == 'ssl' && (option.off? || %w[0 off false].include?(option.value&.downcase))
   end
 end

@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../../../puppet_x/galera/tuning/server_default'
+require_relative '../../../puppet_x/galera/mariadb/accounts'
 require_relative '../../../puppet_x/galera/mariadb/duties'
 require_relative '../../../puppet_x/galera/emergency/record'
 require_relative '../../../puppet_x/galera/member/local_tables'
@@ -81,7 +82,18 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
   def duties(seen)
     primary = seen['cluster_status'] == 'Primary' && !resource.noop?
     found = primary ? PuppetX::Galera::Duties.new(unit: unit, server: server).to_h : PuppetX::Galera::Duties::NONE
-    found.merge('files' => files)
+    found.merge('files' => files, 'accounts_lost' => accounts_lost?(primary))
+  end
+
+  def accounts_lost?(primary)
+    return PuppetX::Galera::Accounts.empty_file?(datadir.path) unless primary
+
+    PuppetX::Galera::Accounts.lost? do |query|
+      server.execute("SET SESSION wsrep_on = OFF, lock_wait_timeout = 1; #{query}")
+    end
+  rescue Puppet::Error => e
+    Puppet.info("#{resource.ref}: cannot read the accounts, so their file decides: #{e.message}")
+    accounts_lost?(false)
   end
 
   def defaults

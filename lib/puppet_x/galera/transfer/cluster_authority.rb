@@ -13,9 +13,14 @@ module PuppetX
       NOT_BEFORE = Time.utc(1970)
       NOT_AFTER = Time.utc(9999, 12, 31, 23, 59, 59)
 
+      # A line of rsync's secrets file
+      attr_reader :rsync_login
+
       def initialize(secret)
         @key = derive_key(Digest::SHA256.hexdigest("key #{secret}").to_i(16))
         @name = name("Galera cluster #{Digest::SHA256.hexdigest("name #{secret}")[0, 16]}")
+        @rsync_login = "#{Digest::SHA256.hexdigest("user #{secret}")[0, 16]}:" \
+                       "#{Digest::SHA256.hexdigest("password #{secret}")}\n"
       end
 
       # As PEM

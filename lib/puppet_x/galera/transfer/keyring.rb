@@ -29,7 +29,7 @@ module PuppetX
 
       attr_reader :fields
 
-      def initialize(fields, made = {})
+      def initialize(fields, made = nil)
         @fields = fields
         @made = made
       end
@@ -53,30 +53,50 @@ module PuppetX
       end
 
       def ca_pem
-        authorities.map do |one|
-          next File.read(NodeCertificate.authority_path) if one == PUPPET
-
-          @made[one] ||= ClusterAuthority.new(one).certificate
-        end.join("\n")
+        authorities.map { |one| one == PUPPET ? File.read(NodeCertificate.authority_path) : made.fetch(one) }.join("\n")
       end
 
-      # A running server keeps one key for each algorithm, so only one of the same kind replaces Puppet's.
       def member_pem
-        current = authorities.fetch(0)
-        return NodeCertificate.key + File.read(NodeCertificate.path) if current == PUPPET
-
-        @made['member'] ||= ClusterAuthority.new(current).issue(Puppet[:certname], elliptic: NodeCertificate.elliptic?)
+        current == PUPPET ? NodeCertificate.key + File.read(NodeCertificate.path) : made.fetch('member')
       end
 
-      # After +ca_pem+ and +member_pem+, which then stay the same
+      # What a donor logs in with
+      def rsync_login
+        ClusterAuthority.new(current).rsync_login unless current == PUPPET
+      end
+
+      # The logins that a joiner accepts; nil while a donor may have none.
+      def rsync_accepted
+        return if authorities.include?(PUPPET) || fields&.fetch('open_rsync', false)
+
+        authorities.map { |one| ClusterAuthority.new(one).rsync_login }.join
+      end
+
       def write(path)
         return Durable.unlink(path) unless fields
 
-        Durable.write(path, JSON.generate('keyring' => fields, 'made' => @made), mode: 0o600)
+        Durable.write(path, JSON.generate('keyring' => fields, 'made' => made), mode: 0o600)
       end
 
       def inspect
         '#<Keyring>'
+      end
+
+      private
+
+      def current
+        authorities.fetch(0)
+      end
+
+      def made
+        @made ||= (authorities - [PUPPET]).to_h { |one| [one, ClusterAuthority.new(one).certificate] }.merge(issue)
+      end
+
+      # A running server keeps one key for each algorithm, so only one of the same kind replaces Puppet's.
+      def issue
+        return {} if current == PUPPET
+
+        { 'member' => ClusterAuthority.new(current).issue(Puppet[:certname], elliptic: NodeCertificate.elliptic?) }
       end
     end
   end

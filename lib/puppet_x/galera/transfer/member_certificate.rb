@@ -4,6 +4,7 @@ require 'fileutils'
 require_relative '../system/durable'
 require_relative '../system/owned_file'
 require_relative 'keyring'
+require_relative 'reload'
 
 module PuppetX
   module Galera
@@ -12,6 +13,7 @@ module PuppetX
     #   member.pem    key and certificate, in one file so that they are never of two kinds; only mariadbd may read it
     #   ca.pem        what the certificates of the others are verified with
     #   keyring.json  the cluster's Keyring, from which both are made; without it, they are copies of Puppet's
+    #   rsync-*       the passwords of files/rsync-for-sst, which are made from it, too
     #   unread        exists while a running server may still use the previous ones
     #   stale         the systemd invocation of a server that still trusts an authority which has left ca.pem
     class MemberCertificate
@@ -23,30 +25,32 @@ module PuppetX
         @user = user
         @group = group
         @keys = keys
+        @reload = Reload.new(path('unread'))
       end
 
       # As they should be, for nobody else, and in use?
       def current?
         return true if @keys == 'undecided' && !stored.fields && !File.exist?(path('member.pem'))
 
-        !File.exist?(unread) && keyring.fields == stored.fields &&
-          wanted.all? { |name, (content, mode)| file(name, mode).right?(content) }
+        !@reload.pending? && keyring.fields == stored.fields &&
+          wanted.all? { |name, (content, mode)| content ? file(name, mode).right?(content) : !File.exist?(path(name)) }
       end
 
       # The block makes a running server read the files, unless only their owner or mode has changed. If it fails or
       # returns false, the next run tries again. +invocation+: that of the running server.
-      def write(invocation = nil)
+      def write(invocation = nil, &reload)
         FileUtils.mkdir_p(@directory, mode: 0o755)
-        Durable.write(unread, '') unless same_content?
+        @reload.request unless same_content?
         Durable.write(path('stale'), invocation) if invocation && drops_authority?
         keyring.write(path('keyring.json'))
-        wanted.each { |name, (content, mode)| file(name, mode).write(content) }
-        Durable.unlink(unread) if File.exist?(unread) && yield
+        @stored = keyring
+        wanted.each { |name, (content, mode)| content ? file(name, mode).write(content) : Durable.unlink(path(name)) }
+        @reload.attempt(&reload)
       end
 
       # For a Galera::Key_state
       def state
-        { 'keyring' => stored.to_plan, 'loaded' => !File.exist?(unread),
+        { 'keyring' => stored.to_plan, 'loaded' => !@reload.pending?,
           'stale_invocation' => (File.read(path('stale')) if File.exist?(path('stale'))) }
       end
 
@@ -57,7 +61,7 @@ module PuppetX
       private
 
       def stored
-        Keyring.read(path('keyring.json'))
+        @stored ||= Keyring.read(path('keyring.json'))
       end
 
       def keyring
@@ -78,17 +82,15 @@ module PuppetX
         File.join(@directory, name)
       end
 
-      def unread
-        path('unread')
-      end
-
       def same_content?
-        wanted.all? { |name, (content, _)| File.file?(path(name)) && File.read(path(name)) == content }
+        wanted.all? { |name, (content, _)| content == (File.read(path(name)) if File.file?(path(name))) }
       end
 
       def wanted
         @wanted ||= { 'ca.pem' => [keyring.ca_pem, 0o644],
-                      'member.pem' => [keyring.member_pem, @group ? 0o640 : 0o600] }
+                      'member.pem' => [keyring.member_pem, @group ? 0o640 : 0o600],
+                      'rsync-login' => [keyring.rsync_login, 0o600],
+                      'rsync-accepted' => [keyring.rsync_accepted, 0o600] }
       end
 
       def file(name, mode)

@@ -18,12 +18,12 @@ module PuppetX
       end
 
       # The key and the chain in one text. Raises Unfit.
-      def pem(now = Time.now)
+      def pem
         key = read_key
         own, *rest = read_chain.partition { |one| one.check_private_key(key) }.flatten
         raise Unfit, "#{@key} is not the key of #{@certificate}" unless own.check_private_key(key)
 
-        check_dates(own, now)
+        check_dates(own)
         check_use(own)
         OpenSSL::SSL::SSLContext.new.add_certificate(own, key, rest)
         [key, own, *rest].map(&:to_pem).join
@@ -55,9 +55,9 @@ module PuppetX
         texts.map { |text| OpenSSL::X509::Certificate.new(text.to_s) }
       end
 
-      def check_dates(own, now)
-        raise Unfit, "#{@certificate} expired on #{own.not_after.utc}" if own.not_after <= now
-        raise Unfit, "#{@certificate} is not valid before #{own.not_before.utc}" if own.not_before > now
+      def check_dates(own)
+        raise Unfit, "#{@certificate} expired on #{own.not_after.utc}" if own.not_after <= Time.now
+        raise Unfit, "#{@certificate} is not valid before #{own.not_before.utc}" if own.not_before > Time.now
       end
 
       def check_use(own)

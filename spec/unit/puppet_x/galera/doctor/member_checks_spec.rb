@@ -24,6 +24,18 @@ RSpec.describe PuppetX::Galera::Doctor::MemberChecks do
     expect(counts).to eq([0, 0, 0, 1, 1])
   end
 
+  it "asks for own keys while the server has the node's Puppet key" do
+    Dir.mktmpdir do |directory|
+      stub_const('PuppetX::Galera::MemberCertificate::DIRECTORY', directory)
+      advice = ->(mode) { result(replication: mode)['findings'].map { |one| one['next'] } }
+      expect(advice['tls']).to eq([])
+      File.write("#{directory}/member.pem", '')
+      expect([advice['tls'], advice['plain']]).to match([[/own_keys => true/], []])
+      File.write("#{directory}/keyring.json", JSON.generate(keyring: { current: 'own', previous: 'puppet' }, made: {}))
+      expect(advice['tls']).to eq([])
+    end
+  end
+
   it 'lists a check that fails as not checked, and goes on' do
     allow(tables).to receive(:unreplicated).and_raise(Puppet::Error, 'no answer')
     allow(tables).to receive(:without_key).and_return(['t'])
