@@ -22,6 +22,29 @@ module Lab
 
     def initialize(name)
       @dirs = self.class.hierarchies.map { |dir| File.join(dir, Settings.prefix, name) }
+      own = File.read('/proc/self/cgroup')[/^\d+:memory:(.*)/, 1]
+      @memory = own && File.join('/sys/fs/cgroup/memory', own, Settings.prefix, name)
+      @dirs << @memory if limited?
+    end
+
+    # From the machine's next boot until its removal
+    def limit_memory(bytes)
+      raise Error, 'a limit of memory needs control groups version 1' unless @memory
+
+      FileUtils.mkdir_p(@memory)
+      File.write(File.join(@memory, 'memory.limit_in_bytes'), bytes.to_s)
+      File.write(File.join(@memory, 'memory.swappiness'), '0')
+    end
+
+    # Before a command from outside, so that the limit counts for it, too
+    def limiting_command
+      limited? ? ['sh', '-c', 'echo $$ > "$0" && exec "$@"', File.join(@memory, 'cgroup.procs')] : []
+    end
+
+    # How often the kernel had to free memory at the limit, and how many processes it killed for that
+    def memory_events
+      { reclaims: Integer(File.read(File.join(@memory, 'memory.failcnt'))),
+        kills: Integer(File.read(File.join(@memory, 'memory.oom_control'))[/^oom_kill (\d+)/, 1]) }
     end
 
     # Called in the child between fork and exec.
@@ -44,6 +67,10 @@ module Lab
     end
 
     private
+
+    def limited?
+      @memory && File.directory?(@memory)
+    end
 
     def remove_group(dir)
       Dir.rmdir(dir)

@@ -157,7 +157,8 @@ module Lab
     # The command line that runs a command inside, with a clean environment.
     def inside(*command)
       init = leader or raise Error, "#{name} is not running; start it with: lab boot #{name}"
-      ['nsenter', '-t', init.to_s, '-m', '-u', '-i', '-n', '-p', '-C', '-r', '-w', *ENVIRONMENT, *command.map(&:to_s)]
+      [*Cgroup.new(name).limiting_command,
+       'nsenter', '-t', init.to_s, '-m', '-u', '-i', '-n', '-p', '-C', '-r', '-w', *ENVIRONMENT, *command.map(&:to_s)]
     end
 
     # The command that starts Puppet inside.

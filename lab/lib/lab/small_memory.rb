@@ -23,6 +23,15 @@ module Lab
       machine.run('systemctl', 'daemon-reload')
     end
 
+    # With a reboot
+    def enforce(machine, megabytes)
+      machine.shut_down
+      Cgroup.new(machine.name).limit_memory(megabytes << 20)
+      machine.boot
+      machine.wait_until_booted
+      show(machine, megabytes)
+    end
+
     # The most megabytes that the processes of one of the machines had during the block, without cached files
     def peak(machines)
       samples = []

@@ -9,16 +9,25 @@ module Lab
 
     private
 
-    # Returns the certificate, which is its own CA.
-    def give_site_certificate(name)
-      certificate, key = %w[db.pem db.key].map { |file| File.join(log_dir, file) }
+    # Returns its path without an extension.
+    def issue_certificate(name, issuer = nil)
+      path = File.join(log_dir, name)
+      signer = issuer ? ['-CA', "#{issuer}.pem", '-CAkey', "#{issuer}.key"] : []
       Shell.run('openssl', 'req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '90', '-subj', "/CN=#{name}",
-                '-addext', "subjectAltName=DNS:#{name}", '-keyout', key, '-out', certificate)
+                '-addext', "subjectAltName=DNS:#{name}", '-keyout', "#{path}.key", '-out', "#{path}.pem", *signer)
+      path
+    end
+
+    # As with a public CA, the server has to send an intermediate certificate. Returns the root's.
+    def give_site_certificate(name)
+      root = issue_certificate('root')
+      intermediate = issue_certificate('intermediate', root)
+      own = issue_certificate(name, intermediate)
       cluster.members.each do |machine|
-        machine.write(CLIENT_TLS['certificate'], File.read(certificate))
-        machine.write(CLIENT_TLS['key'], File.read(key), mode: 0o600)
+        machine.write(CLIENT_TLS['certificate'], File.read("#{own}.pem") + File.read("#{intermediate}.pem"))
+        machine.write(CLIENT_TLS['key'], File.read("#{own}.key"), mode: 0o600)
       end
-      File.read(certificate)
+      File.read("#{root}.pem")
     end
 
     def verifies_with?(authority)

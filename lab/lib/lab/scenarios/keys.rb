@@ -12,6 +12,8 @@ module Lab
         keys      => { origin => 'other', revision => 1, version => 1, current => Sensitive('of another cluster') },
       }
     PUPPET
+    # With this line in its script, a donor waits, and its joiner listens meanwhile.
+    HOLD_DONOR = '1a while [ -e /etc/lab-hold ]; do sleep 1; done'
 
     private
 
@@ -64,6 +66,19 @@ module Lab
       expect joins_with?(guest, member(1).run('cat', "#{TLS}/member.pem")), "not even a member's key is accepted"
     end
 
+    def expect_transfer_port_to_refuse(guest, joiner:, donor:)
+      donor.write('/etc/lab-hold', '')
+      donor.run('sed', '-i', HOLD_DONOR, '/usr/bin/wsrep_sst_rsync')
+      joiner.run('sh', '-c', 'systemctl stop mariadb && rm /var/lib/mysql/grastate.dat')
+      joiner.run('systemctl', 'start', '--no-block', Settings::MARIADB_UNIT)
+      listing = ['/usr/local/lib/galera/sst/rsync', "rsync://#{joiner.address}:4444/rsync_sst/"]
+      Shell.wait_until('the joiner to listen', seconds: 90, every: 1) { guest.try('rsync', listing.last[/.*4444/]).ok? }
+      refusal = guest.try(*listing).err
+      expect refusal.include?('auth failed'), "the joiner does not refuse a removed member: #{refusal}"
+      donor.run('rm', '/etc/lab-hold')
+      joiner.run('timeout', '180', 'systemctl', 'start', Settings::MARIADB_UNIT)
+    end
+
     # db3 leaves with its Puppet certificate, after it has learnt of the new authority.
     def move_keys_halfway
       declare_cluster({ 'own_keys' => true }, BY_BACKUP)
@@ -94,6 +109,7 @@ module Lab
       expect_ok run_on([member(3)])
       await_keys(4, rest)
     end
+    expect_transfer_port_to_refuse(member(3), joiner: member(2), donor: member(1))
     expect_only_members_to_join(member(3))
   end
 
@@ -111,6 +127,22 @@ module Lab
     end
   end
 
+  Scenario.define 'keys-lost-removal', 'the store is lost before the keys change for a removed member: they change' do
+    manual_runs
+    formed_cluster
+    self.class.spoilt = true
+    complete_address_lists
+    rest = [member(1), member(2)]
+    declare_cluster({}, 'cluster_size' => 2)
+    server.environment.write_node(member(3).certname, 'member_parameters' => { 'ensure' => 'absent' })
+    expect_ok run_on([member(3)])
+    with_orchestrator_stopped { |host| host.run('sh', '-c', "rm -f #{Scenario::STORE} #{Scenario::STORE}-*") }
+    expect rest.all? { |machine| keyring(machine)['revision'] == 1 }, 'the keys have changed before the loss'
+    change(Scenario::WATCHED.merge('cluster_size' => 2))
+    expect_ok run_on(rest)
+    await_keys(4, rest)
+  end
+
   Scenario.define 'keys-from-0.4.0', 'a cluster moves to its own keys, with a member away and a power cut halfway' do
     manual_runs
     server.install_module(EarlierRelease.find('712d313'))
@@ -125,7 +157,7 @@ module Lab
       boot(*cluster.members)
       change(Scenario::BY_BACKUP.merge(Scenario::WATCHED, 'cluster_parameters' => { 'own_keys' => true }))
       expect_ok run_on(cluster.members)
-      await_keys(3)
+      await_keys(4)
       ledger.wait_for_rows(5)
     end
     expect_whole(restarts: 0..1)

@@ -46,3 +46,18 @@ Lab::Scenario.define 'slow-shutdown-for-reboot', 'a planned reboot waits for a s
     end
   end
 end
+
+Lab::Scenario.define 'slow-shutdown-for-upgrade', 'the upgrade of the package waits for a shutdown that advances' do
+  formed_cluster(Lab::Scenario::WATCHED)
+  self.class.spoilt = true
+  offer_newer_package
+  run = nil
+  expect_long_shutdown_to_finish(member(3)) do
+    server.environment.write_node(member(3).certname, 'member_parameters' => { 'package_ensure' => 'latest' })
+    run = Thread.new { run_on([member(3)]) }
+  end
+  expect_ok run.value
+  version = member(3).run('dpkg-query', '--show', '--showformat=${Version}', 'mariadb-server')
+  expect version.end_with?(Lab::Scenario::NEWER), "db3 has mariadb-server #{version}"
+  expect_whole
+end

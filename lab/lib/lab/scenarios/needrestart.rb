@@ -8,12 +8,12 @@ module Lab
   class Scenario
     private
 
-    def install_needrestart(machine)
+    def install_package(machine, package)
       tree = Roots.provide([machine.platform.name]).fetch(machine.platform.name)
-      packages = DebianPackages.once("#{tree}-needrestart", installed: tree, from: machine.platform,
-                                                            command: %w[install needrestart])
-      Shell.run('cp', '-rT', packages, File.join(machine.disk, '/srv/needrestart'))
-      machine.run('sh', '-c', 'dpkg --install --skip-same-version --refuse-downgrade /srv/needrestart/*.deb')
+      packages = DebianPackages.once("#{tree}-#{package}", installed: tree, from: machine.platform,
+                                                           command: ['install', package])
+      Shell.run('cp', '-rT', packages, File.join(machine.disk, 'srv', package))
+      machine.run('sh', '-c', 'dpkg --install --skip-same-version --refuse-downgrade "/srv/$0"/*.deb', package)
     end
 
     # Replaces Galera's library and the program of a job as dpkg does. Returns whether the job was left running.
@@ -35,7 +35,7 @@ module Lab
     manual_runs
     with_ledger do |ledger|
       self.class.spoilt = true
-      cluster.members.each { |machine| install_needrestart(machine) }
+      cluster.members.each { |machine| install_package(machine, 'needrestart') }
       expect_ok run_together
       before = database_pids
       jobs_left = expect_databases_untouched { cluster.members.map { |machine| update_libraries(machine) } }

@@ -65,6 +65,7 @@ module Lab
 
   Scenario.define 'small-members', 'members with 1 GB of memory form a cluster, back it up and rehearse a restore' do
     new_members_with(megabytes: 1024, values: backup_values(Scenario::ARCHIVING.merge('rehearse_every' => '1m')))
+    cluster.members.each { |machine| SmallMemory.enforce(machine, 1024) }
     empty_repository
     peak = SmallMemory.peak(cluster.members) do
       run_until_settled
@@ -79,6 +80,9 @@ module Lab
       rehearse(/rehearsed +\d{4}.* to /)
     end
     note "the processes of a member had up to #{peak} MB"
-    expect peak < 900, "#{peak} MB leave the kernel too little"
+    events = cluster.members.map { |machine| Cgroup.new(machine.name).memory_events }
+    note "at the limit: #{events}"
+    expect events.any? { |one| one[:reclaims].positive? }, 'no member has reached its limit: is it enforced?'
+    expect events.all? { |one| one[:kills].zero? }, 'the kernel has killed a process for lack of memory'
   end
 end

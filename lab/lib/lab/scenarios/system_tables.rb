@@ -28,6 +28,13 @@ module Lab
       end
     end
 
+    def await_donors(joiner, *donors)
+      Shell.wait_until("#{joiner.name} to prefer #{names(donors)} as donors", seconds: PLANNED_SECONDS, every: 2) do
+        preferred = joiner.run('my_print_defaults', 'galera')[/wsrep_sst_donor=(.*),,/, 1]
+        preferred.to_s.split(',').sort == donors.map(&:certname)
+      end
+    end
+
     def await_package_upgrade(machine)
       Shell.wait_until('debian-start to end', seconds: PLANNED_SECONDS) { !machine.try('pgrep', 'debian-start').ok? }
     end
@@ -48,15 +55,21 @@ Lab::Scenario.define 'dump-with-accounts', 'a dump of all databases takes the ac
   loader.try('sh', '-c', 'mariadb </root/all.sql') # newer servers refuse Galera's own tables, after the accounts
   note await_status(/\A\S+ degraded/, /db1\S* has lost its accounts/, /db3\S* has lost its accounts/, /--from db2/)
   await_health_ports('/writer', %w[503 200 503])
+  await_donors(last, loader)
   expect_application_served
   as_root(loader, 'FLUSH PRIVILEGES')
   await_health_ports('/', %w[503 200 503])
-  last.run('systemctl', 'restart', 'galera-watch')
+  last.run('systemctl', 'restart', Lab::Settings::MARIADB_UNIT)
   note await_status(/db1\S* has lost its accounts/, /db3\S* has lost its accounts/, /db3.*denies its watcher/)
+  await_health_ports('/', %w[503 200 503])
   refusal = planned('rebuild', loader.certname, '--yes', exit_code: 1)
   expect refusal.include?('must not be the donor'), "the rebuild of the only good member says: #{refusal}"
 
-  [last, first].each { |one| note planned('rebuild', one.name, '--from', loader.name, '--yes', '--timeout', '150') }
+  last.run('sh', '-c', 'systemctl stop mariadb && rm /var/lib/mysql/grastate.dat && systemctl start mariadb')
+  as_root(last, 'SHOW GRANTS FOR app') # db1 used to be its first donor
+  await_status(/db1\S* has lost its accounts/, /\A(?!.*db3\S* has lost)/m)
+  note planned('rebuild', first.name, '--from', loader.name, '--yes', '--timeout', '150')
+  await_donors(last, first, loader)
   expect_system_tables_whole
   await_status(/\A\S+ healthy/, /\A(?!.*accounts)/m)
 end

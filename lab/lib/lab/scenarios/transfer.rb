@@ -84,7 +84,7 @@ module Lab
     end
 
     # A row that is written on one member, and a transfer of it to another whose disk is new, as they are on the wire.
-    # How often the row is seen there.
+    # How often the row is seen there. A block causes the transfer in another way.
     def row_on_the_wire
       marker = "marker-of-#{name}-#{Process.pid}"
       wire = Wire.new(marker)
@@ -93,7 +93,7 @@ module Lab
                                               'CREATE OR REPLACE TABLE lab.marked (text VARCHAR(99)) ENGINE=InnoDB; ' \
                                               "INSERT INTO lab.marked VALUES ('#{marker}')")
         Shell.wait_until('the row on db3', seconds: 30, every: 0.1) { marked(member(3)) == marker }
-        come_back_with_new_disk(3)
+        block_given? ? yield : come_back_with_new_disk(3)
         expect marked(member(3)) == marker, 'the row did not come to db3 with its state'
       end
       note "#{wire.bytes} bytes on the cables, the row was seen #{wire.found} times"
@@ -107,6 +107,12 @@ module Lab
       cluster.renew(["db#{number}"], installed: true)
       expect_ok run_agent(member(number))
       expect_whole(restarts: -1..0)
+    end
+
+    def take_full_transfer(machine)
+      machine.run('timeout', '180', 'sh', '-c',
+                  'systemctl stop mariadb && rm /var/lib/mysql/grastate.dat && systemctl start mariadb')
+      wait_until_whole
     end
 
     def marked(machine)
@@ -162,14 +168,32 @@ Lab::Scenario.define 'transfer-mariabackup', 'state comes by mariadb-backup, wit
   expect_no_secret(search, [secret])
 end
 
-Lab::Scenario.define 'transfer-method-changed', 'a running cluster changes from rsync to mariabackup' do
+Lab::Scenario.define 'transfer-method-changed', 'a running cluster changes from rsync to mariabackup, run by run' do
+  manual_runs
   formed_cluster
   self.class.spoilt = true
   keep_ledger do
     change(Lab::Scenario::BY_BACKUP.slice('member_parameters', 'more_packages'))
+    before = database_pids
+    expect_databases_untouched { [1, 2].each { |number| expect_ok run_agent(member(number)) } }
+    [3, 1, 2, 3].each { |number| expect_ok run_agent(member(number)) }
     run_until_settled
+    expect_restarted_by_turns(before)
   end
   expect_everywhere 'SELECT @@wsrep_sst_method', /\Amariabackup\z/
+end
+
+Lab::Scenario.define 'transfer-rsync-tls', 'with sst_tls, rsync sends through stunnel with the keys of the cluster' do
+  manual_runs
+  formed_cluster
+  self.class.spoilt = true
+  cluster.members.each { |machine| install_package(machine, 'stunnel4') }
+  expect row_on_the_wire { take_full_transfer(member(3)) }.positive?, 'the row was not seen without sst_tls'
+  expect member(3).run('journalctl', '-t', 'rsyncd').match?(/rsync to \S+ from \h+@/), 'no donor had to log in'
+  change('member_parameters' => { 'sst_tls' => true })
+  expect_ok(expect_databases_untouched { run_together })
+  expect row_on_the_wire { take_full_transfer(member(3)) }.zero?, 'a row was seen on the wire'
+  expect_whole
 end
 
 Lab::Scenario.define 'transfer-without-ssl', 'servers that offer their clients no TLS get state by mariadb-backup' do
