@@ -70,6 +70,10 @@
 #   Whether the binary logs are archived, too, so that the cluster can be restored to any transaction.
 # @param replicas
 #   With `binlogs`, whether an idle cluster archives a transaction each minute, so that replicas can tell that it is alive.
+#   `puppet galera demote` needs it, too.
+# @param fenced
+#   With `replicas`, whether the members stop and stay down once a replica was promoted. No member then starts while the
+#   repository is unreachable.
 # @param rehearse
 #   With `binlogs`, whether restores are rehearsed: a member replays the archive from one backup to the next, and
 #   compares the result with that backup.
@@ -124,6 +128,7 @@ define galera::backup (
   Optional[Variant[String, Integer]]                                             $restore_memory       = undef,
   Boolean                                                                        $binlogs              = false,
   Boolean                                                                        $replicas             = false,
+  Boolean                                                                        $fenced               = false,
   Boolean                                                                        $rehearse             = true,
   Variant[String, Integer]                                                       $rehearse_every       = '1d',
   Optional[Variant[String, Integer]]                                             $rehearse_rate        = undef,
@@ -163,6 +168,7 @@ define galera::backup (
     ensure   => if $binlogs { $ensure } else { 'absent' },
     service  => $service,
     launcher => $launcher,
+    replicas => $replicas,
   }
 
   galera::backup::rehearsal { $title:
@@ -185,24 +191,12 @@ define galera::backup (
       launcher => $launcher,
     }
   } else {
-    $needed = $repository ? {
-      /\As3:/   => {
-        's3_endpoint'          => $s3_endpoint,
-        's3_access_key_id'     => $s3_access_key_id,
-        's3_secret_access_key' => $s3_secret_access_key,
-      },
-      /\Asftp:/ => {
-        'sftp_host_keys'                    => galera::host_keys($sftp_host_keys)[0],
-        'sftp_private_key or sftp_password' => $sftp_private_key.lest || { $sftp_password },
-      },
-      default   => {},
-    }
-    $missing = ({ 'key' => $key } + $needed).filter |$_, $value| { $value == undef }.keys
-    unless $missing.empty {
-      fail("galera::backup '${title}' with the repository ${repository} needs ${missing.join(', ')}")
-    }
+    galera::check_repository("galera::backup '${title}'")
     if $replicas and !$binlogs {
       fail("galera::backup '${title}' with replicas => true needs binlogs => true")
+    }
+    if $fenced and !$replicas {
+      fail("galera::backup '${title}' with fenced => true needs replicas => true")
     }
     if $member and $galera::member::cluster != $cluster {
       fail("galera::backup '${title}' is for the cluster ${cluster}, but this node is a member of ${galera::member::cluster}")
@@ -217,9 +211,8 @@ define galera::backup (
     if $keep_for =~ Pattern[/m[[:space:]]*\z/] {
       warning("galera::backup '${title}': keep_for => '${keep_for}' means minutes, not months; use d, w or y for longer times")
     }
-    $units = { 'm' => 60, 'h' => 3600, 'd' => 86400, 'w' => 7 * 86400, 'y' => 366 * 86400 }
     [$keep_seconds, $max_seconds, $rehearse_seconds] = ['keep_for', 'max_age', 'rehearse_every'].map |$duration| {
-      galera::checked('duration', $duration).then |$text| { Integer($text[0, -2], 10) * $units[$text[-1]] }
+      galera::checked('duration', $duration).then |$text| { galera::seconds($text) }
     }
 
     galera_backup { $title:
@@ -252,6 +245,7 @@ define galera::backup (
         'restore_memory' => galera::checked('memory', 'restore_memory'),
         'binlogs'        => $binlogs,
         'replicas'       => if $replicas { true },
+        'fenced'         => if $fenced { true },
         'rehearse_every' => if $binlogs and $rehearse { $rehearse_seconds },
         's3_endpoint'    => $s3_endpoint,
         's3_region'      => $s3_region,

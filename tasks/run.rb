@@ -20,6 +20,9 @@ class GaleraTask
     'copy_store' => -> { invoke(:copy_store, [], options('directory', 'keep')) },
     'start' => -> { start },
     'stop' => -> { change(:stop, [], 'timeout') },
+    'demote' => -> { change(:demote, [], 'timeout', 'title') },
+    'promote' => -> { on_replica(:promote, [], 'force') },
+    'replica' => -> { on_replica(:replica, [*@parameters['action']], 'until', 'until_seqno') },
     'restart' => -> { change(:restart, [*@member], 'timeout', 'reboot', 'cancel', 'allow_read_only') },
     'switchover' => -> { change(:switchover, [*@member], 'timeout', 'max_wait', 'cut') },
     'maintenance' => lambda {
@@ -93,6 +96,11 @@ class GaleraTask
 
   def on_member(action, *names)
     invoke(action, [*@parameters['title']], options('from', *names))
+  end
+
+  def on_replica(action, arguments, *names)
+    result = invoke(action, arguments, options(*names).merge(@apply ? { yes: true } : { noop: true }))
+    result.key?('done') ? checked(result) : result
   end
 
   def restore_table

@@ -10,10 +10,13 @@
 #   The systemd service of the database.
 # @param launcher
 #   The program that starts background work.
+# @param replicas
+#   Whether a start of the database may have to check for a promoted replica.
 define galera::backup::binlogs (
   Enum['present', 'absent'] $ensure,
   Galera::Service_name      $service,
   Galera::Absolute_path     $launcher,
+  Boolean                   $replicas = false,
 ) {
   include galera::backup::binlog_settings
 
@@ -29,6 +32,15 @@ define galera::backup::binlogs (
     path        => ['/usr/bin', '/bin'],
     refreshonly => true,
     subscribe   => File[$unit_file],
+  }
+
+  file { "/etc/systemd/system/${service}.service.d/60-galera-fence-${title}.conf":
+    ensure  => if $replicas and $ensure == 'present' { 'file' } else { 'absent' },
+    owner   => 'root',
+    group   => 'root',
+    mode    => '0644',
+    content => epp('galera/mariadb-fence.conf.epp', { 'name' => $title, 'launcher' => $launcher }),
+    notify  => Exec["reload systemd for ${unit}"],
   }
 
   if $ensure == 'absent' {

@@ -30,6 +30,8 @@ module Lab
     }.freeze
 
     attr_reader :history
+    # For an application that moves to other servers
+    attr_writer :machines
 
     def initialize(machines, random: Random.new)
       @machines = machines

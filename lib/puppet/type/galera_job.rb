@@ -7,7 +7,7 @@ Puppet::Type.newtype(:galera_job) do
   @doc = <<~DOC
     @summary Starts or cancels a backup, a comparison or the preparation of a restore outside of the agent run.
 
-    Requested by plans for `puppet galera backup`, `compare`, `doctor`, `restore` and `switchover`. The job runs in the
+    Requested by plans for commands such as `puppet galera backup`, `compare` and `restore`. The job runs in the
     transient unit `galera-job-TASK`, and replaces an earlier one of the same task. A job that was interrupted is started
     again, at most twice.
 
@@ -20,8 +20,8 @@ Puppet::Type.newtype(:galera_job) do
   DOC
 
   newparam(:name, namevar: true) do
-    desc 'The task: `backup`, `compare`, `doctor`, `preview`, `restore` or `switchover`.'
-    newvalues(/\A(backup|compare|doctor|preview|restore|switchover)\z/)
+    desc 'The task: `backup`, `compare`, `demote`, `doctor`, `preview`, `restore` or `switchover`.'
+    newvalues(/\A(backup|compare|demote|doctor|preview|restore|switchover)\z/)
   end
 
   newparam(:id) do

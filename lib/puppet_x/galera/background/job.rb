@@ -30,7 +30,8 @@ module PuppetX
         def run(task, record)
           require_relative 'job_tasks'
           progress = ->(text) { record.update('progress' => text[0, MAX_TEXT]) }
-          JobTasks.new(*record.read.values_at('id', 'request'), progress).public_send(task)
+          tasks = JobTasks.new(*record.read.values_at('id', 'request'), progress)
+          tasks.public_send(task) { record.update('ready' => true) }
         end
       end
     end

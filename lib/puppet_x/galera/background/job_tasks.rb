@@ -5,6 +5,7 @@ require_relative '../backup/config'
 require_relative '../backup/estimate'
 require_relative '../backup/repository'
 require_relative '../backup/requested_run'
+require_relative '../backup/sites/demotion'
 require_relative '../backup/target'
 require_relative '../comparison/comparison'
 require_relative '../comparison/findings'
@@ -43,6 +44,11 @@ module PuppetX
           lists.values.flatten.each { |text| Puppet.notice(text) }
           short = lists.transform_values { |texts| shortened(texts) }
           found.merge(short, 'more' => lists.values.sum(&:size) - short.values.sum(&:size))
+        end
+
+        # Yields when the cluster may be stopped.
+        def demote(&ready)
+          Backup::Sites::Demotion.new(config, @progress).call(@id, @request.fetch('members'), &ready)
         end
 
         def doctor

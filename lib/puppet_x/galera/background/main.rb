@@ -7,6 +7,8 @@ works = {
   'backup' => %w[../backup/scheduled_run Backup::ScheduledRun],
   'archive' => %w[../backup/archiver Backup::Archiver],
   'rehearsal' => %w[../backup/rehearsal_run Backup::RehearsalRun],
+  'fence' => %w[../backup/sites/guard Backup::Sites::Guard],
+  'replica' => %w[../replica/service Replica::Service],
   'job' => %w[job Background::Job]
 }
 work, *arguments = ARGV

@@ -69,6 +69,15 @@ module PuppetX
           define_method(field) { @values[field] }
         end
 
+        def fenced?
+          @values['fenced'] == true
+        end
+
+        # The further settings of galera::replica; nil on a member.
+        def replica
+          @values['replica']
+        end
+
         # In bytes, or nil.
         def restore_memory
           size = @values['restore_memory'] or return

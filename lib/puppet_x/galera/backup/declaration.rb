@@ -35,7 +35,7 @@ module PuppetX
         def current?(settings)
           values = checked(settings)
           config_file.right?(JSON.pretty_generate(values, ascii_only: true)) && launcher_file.right?(launcher) &&
-            @status.declared?(status_fields(values))
+            (values.key?('replica') || @status.declared?(status_fields(values)))
         end
 
         def write(settings)
@@ -43,7 +43,7 @@ module PuppetX
           RcloneOptions.new(values.fetch('rclone_options', {})).check
           FileUtils.mkdir_p(Config::DIRECTORY, mode: 0o700)
           launcher_file.write(launcher)
-          @status.declare(status_fields(values))
+          @status.declare(status_fields(values)) unless values.key?('replica')
           config_file.write(JSON.pretty_generate(values, ascii_only: true))
         end
 
@@ -57,7 +57,7 @@ module PuppetX
         private
 
         def checked(settings)
-          max_age = Schedule.new(settings.fetch('schedule')).default_max_age
+          max_age = Schedule.new(settings.fetch('schedule')).default_max_age unless settings.key?('replica')
           secrets = settings.slice(*ONE_LINE).compact
           values = settings.merge(secrets.to_h { |name, text| [name, one_line(name, text)] }).compact
           if values.fetch('key').length < SHORTEST_KEY

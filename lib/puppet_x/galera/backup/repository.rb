@@ -46,6 +46,11 @@ module PuppetX
           (@identity || read_identity || recover_identity || raise(missing)).fetch('cluster')
         end
 
+        # A folder that is not mounted would otherwise look empty.
+        def check_present
+          read_identity || recover_identity || raise(missing)
+        end
+
         # Fields for a new manifest, after #open_for_writing.
         def labels
           { 'repository_id' => @identity.fetch('id') }

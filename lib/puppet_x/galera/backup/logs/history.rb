@@ -27,7 +27,12 @@ module PuppetX
 
           # Whether the backup has such transactions.
           def given_up?(backup)
-            @starts.any? { |seqno, time| seqno < backup.seqno && time > History.milliseconds(backup.time) }
+            gave_up?(backup.seqno, History.milliseconds(backup.time))
+          end
+
+          # The same for any data that was at +seqno+ at this time.
+          def gave_up?(seqno, time)
+            @starts.any? { |start, started| start < seqno && started > time }
           end
 
           # [seqno, description] of each distinct DDL that was not replicated, after a transaction in this range

@@ -10,6 +10,9 @@ module PuppetX
         # Reads the event groups of consecutive legs from their segments. Where the source changes, it checks that both
         # logs have the same transaction, which the indexes cannot always show.
         class LegReader
+          # Two logs have different transactions with one seqno.
+          class Forked < Error; end
+
           # +merger+: a Merger. +apart+: the Positions after transactions that it must leave alone.
           def initialize(details: false, merger: nil, apart: [])
             @details = details
@@ -61,8 +64,8 @@ module PuppetX
           def check(leg, position, stamp)
             return unless @last&.first == position.seqno && stamp && @last.last && stamp != @last.last
 
-            raise Error.new("the logs of #{leg.segment.member} and another member have different transactions with " \
-                            "the seqno #{position.seqno}", 'restore to a position before the cluster was split')
+            raise Forked.new("the logs of #{leg.segment.member} and another member have different transactions with " \
+                             "the seqno #{position.seqno}", 'restore to a position before the cluster was split')
           end
         end
       end

@@ -59,10 +59,14 @@ module PuppetX
             @sequences.advance(@target.legs.last.to) { apply }
             @settings.reset
             check_completion
-            @applier.finish
+            finish
           end
 
           private
+
+          def finish
+            @applier.finish
+          end
 
           def batches(legs)
             bytes = count = previous = 0
@@ -113,7 +117,11 @@ module PuppetX
 
           def log_for(group)
             hand_over if @log && !room_for?(group)
-            @log || (@log = RelayLog.new(@directory, @files))
+            @log || (@log = new_log)
+          end
+
+          def new_log
+            RelayLog.new(@directory, @files)
           end
 
           def prepare_ddl(group, file, position)

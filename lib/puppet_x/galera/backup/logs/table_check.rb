@@ -60,6 +60,10 @@ module PuppetX
             definition(map)&.engine == 'MEMORY'
           end
 
+          def innodb?(map)
+            definition(map)&.engine == 'InnoDB'
+          end
+
           # Whether the rows are known to fit, a rollback undoes them, and it does not matter where transactions end.
           def mergeable?(map)
             own = definition(map) if known?(map)

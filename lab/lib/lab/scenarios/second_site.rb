@@ -1,0 +1,127 @@
+# frozen_string_literal: true
+
+# docs/second-site.md, with two machines at each site.
+
+module Lab
+  # What these have in common.
+  class Scenario
+    SITE_SECONDS = 600
+
+    private
+
+    def second_site_guide
+      Guide.new('docs/second-site.md', domain: Settings::DOMAIN)
+    end
+
+    # `site`: the machines that `db*` means. The block may change each command.
+    def follow_site(heading, site = [])
+      note "as documented: #{heading}"
+      second_site_guide.steps(heading).each do |step|
+        next declare_sites(step.text) if step.kind == 'puppet'
+
+        Guide.commands(block_given? ? yield(step.text) : step.text).each do |command|
+          await_archiving(command.line.split.last) if command.line.start_with?('puppet galera backup')
+          command.where == 'db*' ? expect_ok(run_on(site)) : type(command)
+        end
+      end
+    end
+
+    def declare_sites(text)
+      text.start_with?('node') ? @nodes.concat(text.split(/^(?=node)/)) : @clusters << text.sub('=> 3', '=> 2')
+      own = "node '#{server.machine.certname}' {\ninclude galera::orchestrator\n#{@clusters.join}}\n"
+      manifest = [own, *@nodes].join.gsub("lookup('backup_key')", "'#{BACKUP_KEY}'")
+      server.machine.write(server.environment.path(SITE), manifest)
+    end
+
+    def await_archiving(title)
+      Shell.wait_until("#{title} to be healthy", seconds: SITE_SECONDS, every: 3) do
+        server.machine.try(*server.machine.puppet, 'galera', 'status', title).ok?
+      end
+    end
+
+    # Yields the first site's members and a Workload on them, when the replica db4 has caught up.
+    def with_two_sites
+      self.size = 2
+      fresh_cluster
+      self.class.spoilt = true
+      empty_repository
+      first = cluster.members
+      cluster.renew(%w[db4], instead_of: [], installed: true)
+      @nodes = []
+      @clusters = ["galera::cluster { '#{Settings::CLUSTER}': cluster_size => 2 }\n"]
+      follow_site('Set it up', cluster.members)
+      yield first, Workload.new(first)
+    end
+
+    def await_replica(machine)
+      Shell.wait_until("#{machine.name} to follow", seconds: SITE_SECONDS, every: 2) do
+        health = machine.try('ruby', '-ropen-uri', '-e', 'print URI.open("http://127.0.0.1:9201/fresh").read')
+        health.out.start_with?('following') && Status.query(machine, 'SELECT COUNT(*) FROM app.transactions').to_i > 10
+      end
+    end
+
+    # The application moves with the site.
+    def move_site(workload, replica, &commands)
+      workload.keep do
+        await_replica(replica)
+        began = Shell.now
+        follow_site('Move to the second site', &commands)
+        note format('from the demotion to the end of the promotion: %.0f s', Shell.now - began)
+      end
+      continue_on(workload, [replica])
+    end
+
+    def continue_on(workload, machines)
+      workload.machines = machines
+      workload.keep { workload.wait_for_rows(ROWS) }
+      expect_all_rows(workload)
+    end
+
+    def expect_fenced(machines)
+      Shell.wait_until('a start to be refused', seconds: SITE_SECONDS, every: 2) do
+        machines.any? { |machine| server_journal(machine).include?('this site refuses writes') }
+      end
+      expect machines.none? { |machine| Status.query(machine, 'SELECT 1') }, 'the old site has started'
+    end
+  end
+end
+
+Lab::Scenario.define 'second-site', 'a planned move to a replica, which grows into a cluster, and back again' do
+  with_two_sites do |first, workload|
+    move_site(workload, member(4))
+    expect run_agent(member(4)).code.zero?, 'the old catalog has changed the promoted server'
+    galera('start', Lab::Settings::CLUSTER, '--timeout', '0')
+    expect_fenced(first)
+    planned('stop', '--yes', '--timeout', '0')
+
+    cluster.renew(%w[db5], instead_of: [member(2)], installed: true)
+    @nodes.pop
+    second = [member(4), member(5)]
+    workload.keep { follow_site('Grow into a cluster', second) }
+    continue_on(workload, second)
+
+    follow_site('Bring the old site back')
+    move_site(workload, member(1)) { |commands| commands.sub('cluster_1', 'cluster_2').sub('db4', 'db1') }
+  end
+end
+
+Lab::Scenario.define 'site-lost', 'a site and its Puppet Server lose power, and stay down after a forced promotion' do
+  with_two_sites do |first, workload|
+    workload.keep do
+      await_replica(member(4))
+      cut(server.machine, *first)
+    end
+    follow_site('After the loss of the first site')
+    kept = as_root(member(4), 'SELECT COUNT(*), (SELECT SUM(balance) FROM app.accounts) FROM app.transactions').split
+    note "the replica has #{kept.first} of #{workload.rows} acknowledged transactions"
+    expect kept.last == '0', 'the replica has a part of a transaction'
+    as_root(member(4), 'CREATE USER till@localhost; GRANT INSERT ON app.* TO till@localhost')
+    member(4).run('mariadb', '--user=till', '--execute', 'INSERT INTO app.transactions VALUES (-1)')
+
+    server.boot
+    boot(*first)
+    first.each { |machine| expect_fenced([machine]) }
+    await_status(/the replica db4\S* was promoted/)
+    expect_fenced(first)
+  end
+end

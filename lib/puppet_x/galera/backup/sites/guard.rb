@@ -1,0 +1,56 @@
+# frozen_string_literal: true
+
+require_relative '../../system/command'
+require_relative '../config'
+require_relative '../repository'
+require_relative 'fence'
+require_relative 'marks'
+require_relative 'records'
+
+module PuppetX
+  module Galera
+    module Backup
+      module Sites
+        # Applies the Fence to a member's database: before each start, and with `fenced` also while it runs.
+        class Guard
+          RETRY_SECONDS = 5
+
+          # Run by the database's unit.
+          def self.main(name)
+            new(Config.load(name)).before_start
+          end
+
+          attr_reader :fence
+
+          def initialize(config, marks = Marks.new(config.name))
+            @config = config
+            @marks = marks
+            @fence = Fence.new(Records.new(Repository.new(config)), marks)
+          end
+
+          def before_start
+            @marks.delete(Fence::ALWAYS) unless @config.fenced?
+            fence.pass if @marks.to_a.any?
+          rescue Error => e
+            raise if e.is_a?(Fence::Closed)
+
+            Puppet.err("failed to check whether a replica was promoted, so the server waits: #{e.message}. If you are " \
+                       "sure that none was, run 'rm -r #{@marks.directory}'")
+            Kernel.sleep(RETRY_SECONDS)
+            retry
+          end
+
+          # +state_uuid+: of the running server, or nil.
+          def watch(state_uuid)
+            fence.watch do |promotion|
+              next unless promotion['state_uuid'] == state_uuid
+
+              result = Command.run('systemctl', 'stop', '--no-block', @config.service)
+              raise Error, "cannot stop #{@config.service} after a promotion: #{result.complaint}" unless result.ok?
+            end
+          end
+        end
+      end
+    end
+  end
+end

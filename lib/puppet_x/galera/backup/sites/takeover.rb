@@ -1,0 +1,64 @@
+# frozen_string_literal: true
+
+require_relative '../error'
+
+module PuppetX
+  module Galera
+    module Backup
+      module Sites
+        # A replica's side of a move between sites. Fence is a member's.
+        class Takeover
+          def initialize(records, state_uuid)
+            @records = records
+            @state_uuid = state_uuid
+          end
+
+          # The seqno of the demoted cluster's last transaction. Raises if a promotion could lose or split writes.
+          def final_seqno
+            demoted, promotions = @records.current.partition { |record| record['kind'] == 'demoted' }
+            rival = promotions.find { |record| record['host'] != @records.host || record['kind'] == 'promoted' }
+            raise Error.new("the replica #{rival['host']} was promoted already", 'follow that site instead') if rival
+
+            whole = demoted.group_by { |record| record['id'] }.values.find { |records| whole?(records) }
+            raise Error.new('the first site may still take writes', "run 'puppet galera demote' there") unless whole
+
+            last_of(whole)
+          end
+
+          # Keeps the demoted cluster from starting. The block gets #final_seqno, and must raise unless the replica has that.
+          def claim(id)
+            @records.add('promoting', id)
+            yield final_seqno
+          end
+
+          # Lets the cluster start again after claims that have failed or were interrupted. Credentials that can only
+          # read have left none.
+          def withdraw(ids)
+            (ids & @records.current.map { |record| record['id'] }).each { |id| @records.add('withdrawn', id) }
+          end
+
+          def announce(id)
+            @records.add('promoted', id, 'state_uuid' => @state_uuid)
+          end
+
+          private
+
+          def whole?(records)
+            (records.fetch(0).fetch('members') - records.map { |record| record['host'] }).empty?
+          end
+
+          def last_of(records)
+            if records.any? { |record| record['state_uuid'] != @state_uuid }
+              raise Error.new("this replica does not have the demoted cluster's data", 'wait until it has seeded again')
+            end
+
+            seqno = records.map { |record| record.fetch('seqno') }.max
+            return seqno if records.none? { |record| record['seqno'] == seqno && record['statements'].positive? }
+
+            raise Error.new("the cluster's last statements are not in the archive", 'start it, and demote it again')
+          end
+        end
+      end
+    end
+  end
+end

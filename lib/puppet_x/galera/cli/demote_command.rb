@@ -1,0 +1,55 @@
+# frozen_string_literal: true
+
+require_relative '../../plan/operator'
+require_relative '../system/duration'
+require_relative 'cluster_job'
+require_relative 'planned_work'
+
+module PuppetX
+  module Galera
+    module Cli
+      # `puppet galera demote`: a planned stop, after which each member publishes its last position. The members' jobs
+      # begin first, so that the cluster keeps running if one of them cannot do that.
+      class DemoteCommand
+        EFFECT = "each member uploads its last position; 'puppet galera promote' on a replica then loses nothing"
+
+        def initialize(cluster, options)
+          api = Plan::Operator.at(options[:orchestrator], reason: options[:reason])
+          @apply = options[:yes] == true
+          @patience = Duration.seconds('--timeout', options[:timeout] || '30m')
+          raise ArgumentError, '--timeout must not be 0' if @patience.zero?
+
+          @job = ClusterJob.new(api, cluster, 'demote', { 'name' => options[:title] })
+          @work = PlannedWork.new(api, cluster, apply: @apply, patience: 0)
+        end
+
+        def call
+          @job.submit(apply: @apply)
+          raise Puppet::Error, 'Not all members were ready in time, so the cluster was not stopped' if @apply && !ready?
+
+          result = @work.stop
+          result = result.merge('said' => [*result['said'], EFFECT])
+          return result unless @apply
+
+          finished = all? { |status| status['state'] == 'done' }
+          status = ClusterStatus.of_overviews([@job.overview]) unless finished
+          result.merge('waits_for' => [], 'finished' => finished, 'status' => status)
+        end
+
+        private
+
+        def ready?
+          all? { |status| status['ready'] }
+        end
+
+        def all?(&condition)
+          @job.follow(@patience) do |statuses|
+            raise Puppet::Error, @job.failure(statuses) if statuses.values.any? { |status| status['state'] == 'failed' }
+
+            statuses.values.all?(&condition)
+          end == true
+        end
+      end
+    end
+  end
+end

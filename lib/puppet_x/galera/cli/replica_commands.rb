@@ -1,0 +1,144 @@
+# frozen_string_literal: true
+
+require_relative '../../plan/noop_actions'
+require_relative '../backup/logs/request'
+require_relative '../replica/promotion'
+require_relative '../replica/status'
+require_relative '../replica/swap'
+
+module PuppetX
+  module Galera
+    module Cli
+      # Reads the command lines of `puppet galera replica` and `promote`, and runs the command.
+      class ReplicaCommands
+        VERBS = %w[status pause resume advance seed].freeze
+
+        def self.text(result)
+          lines = result['said'] || status_lines(result)
+          lines += ["#{Plan::NoopActions::UNCHANGED}; to do it: #{result['to_do_it']}"] if result['to_do_it']
+          lines.map { |line| Plan::Table.printable(line) }.join("\n")
+        end
+
+        def self.status_lines(status)
+          delay = " beyond its delay of #{status['delay']} s" if status['delay'].positive?
+          lag = ", #{status['lag']} s behind#{delay}" if status['lag']
+          ["replica of #{status['cluster']}: #{status.values_at('state', 'progress', 'health').compact.join(', ')}",
+           *("position #{status['position']} of #{status['time']}#{lag}" if status['position']),
+           *status['problems'].flat_map do |one|
+             ["#{one['severity']} [#{one['code']}] #{one['text']}", "  next: #{one['next']}"]
+           end]
+        end
+        private_class_method :status_lines
+
+        def initialize(options, host = nil)
+          @options = options
+          @host = host
+        end
+
+        def replica(verb)
+          raise ArgumentError, "give one of #{VERBS.join(', ')}, not #{verb.inspect}" unless VERBS.include?(verb)
+          if (verb == 'advance') == @options.slice(:until, :until_seqno).empty?
+            raise ArgumentError, "'advance' needs --until or --until-seqno, and the others take neither"
+          end
+          return Replica::Status.new(host).to_h if verb == 'status'
+          raise AdvisedError, 'this server was promoted, and no longer follows' if host['promotion']
+
+          send(verb)
+        end
+
+        def promote
+          force = @options[:force] == true
+          return preview(*Replica::Promotion.new(host, force: force).preview) unless @options[:yes]
+
+          change { Replica::Promotion.new(host, force: force).call }
+        end
+
+        private
+
+        def host
+          @host ||= Replica::Host.load
+        end
+
+        # It needs no confirmation, because it is a race against the delay.
+        def pause
+          return preview('the replica stops applying', to_do_it: 'leave out --noop') if @options[:noop]
+
+          change do
+            host.state.update('paused' => true)
+            Replica::Follower.new(host, feed).settle if host['state_uuid'] && host.database.answers?
+            [paused_at]
+          end
+        end
+
+        def resume
+          effect = 'the replica follows again, and applies all that is older than its delay'
+          return preview(effect) unless @options[:yes]
+
+          change { host.state.update('paused' => nil).then { [effect] } }
+        end
+
+        def seed
+          effect = 'the replica restores the newest backup, and restarts with it; the old data is kept unless the new has ' \
+                   'all its transactions'
+          return preview(effect) unless @options[:yes]
+
+          change { host.state.update('seed_wanted' => true, 'paused' => nil).then { [effect] } }
+        end
+
+        def advance
+          to = destination
+          text = to.to_a.join('+').delete_suffix('+0')
+          return preview("the replica applies all up to position #{text}, and stays paused there") unless @options[:yes]
+
+          change do
+            host.state.update('paused' => true)
+            follower = Replica::Follower.new(host, feed)
+            nil while follower.step { to }
+            next [paused_at] if host['position'] == to.to_a
+
+            raise AdvisedError.new("#{paused_at}, not at #{text}", "see 'puppet galera replica'")
+          end
+        end
+
+        def destination
+          request = Backup::Logs::Request.new(@options.slice(:until, :until_seqno).transform_keys(&:to_s))
+          goal = host['state_uuid'] && feed.own_goal
+          raise AdvisedError.new('the replica cannot follow the archive', "see 'puppet galera replica'") unless goal
+
+          to = position_in(goal, request)
+          return to if to && (to.to_a <=> host['position']) != -1
+
+          raise AdvisedError.new('the replica has passed that position', "'puppet galera restore_copy' can go back to it")
+        end
+
+        # nil if it is before the goal's backup.
+        def position_in(goal, request)
+          time = request.time
+          backup = goal.route.backup
+          return if time ? time < backup.time : request.seqno < backup.seqno
+
+          time ? goal.at_time(Backup::Logs::History.milliseconds(time)) : goal.at_seqno(request.seqno, request.statements)
+        end
+
+        def paused_at
+          "the replica is paused at position #{Replica::Status.new(host).to_h['position'] || 'none'}"
+        end
+
+        def feed
+          @feed ||= Replica::Feed.new(host)
+        end
+
+        def preview(*said, to_do_it: 'add --yes')
+          { 'done' => false, 'said' => said, 'to_do_it' => to_do_it }
+        end
+
+        def change
+          Replica::Lock.take do
+            Replica::Swap.new(host).finish
+            { 'done' => true, 'said' => yield, 'to_do_it' => nil }
+          end
+        end
+      end
+    end
+  end
+end

@@ -1,0 +1,74 @@
+# frozen_string_literal: true
+
+require_relative '../backup/archive'
+require_relative 'host'
+
+module PuppetX
+  module Galera
+    module Replica
+      # What the repository has for a replica. A proof begins at the newest backup that the replica has passed, and is
+      # repeated only when the archive has changed.
+      class Feed
+        INVENTORY_SECONDS = 60
+
+        attr_reader :repository, :archive
+
+        def initialize(host)
+          @host = host
+          @repository = host.repository
+          @archive = Backup::Archive.new(repository, Backup::Logs::Cache.new(File.join(Host::DIRECTORY, 'cache')))
+          @past_local_ddl = host.setting('skip_local_ddl')
+          @goals = {}
+          @listed = 0.0
+        end
+
+        def refresh
+          archive.refresh
+          versions = archive.index_files.map(&:version)
+          @goals.clear unless versions == @versions
+          @versions = versions
+          refresh_backups if versions.empty? || Command.monotonic >= @listed + INVENTORY_SECONDS
+        end
+
+        # Those with logs, newest first
+        def backups
+          found = (@inventory ||= repository.inventory).usable.reject(&:long_term?).reverse
+          return found if found.any?
+
+          repository.check_present
+          raise AdvisedError.new("the repository #{repository.location} has no backup", "run 'puppet galera backup'")
+        end
+
+        # The Logs::Goal from the newest backup that the replica has passed and that logs continue, or nil.
+        def own_goal
+          uuid, position, seed = @host.state.read.values_at('state_uuid', 'position', 'seed')
+          goal_among(backups.select { |backup| backup.state_uuid == uuid && backup.seqno <= [position.first, seed].max })
+        end
+
+        def goal_among(candidates)
+          candidates.each do |backup|
+            goal = @goals[backup.id] ||= archive.goal(backup, Float::INFINITY, past_local_ddl: @past_local_ddl)
+            return goal if goal.route.passages.any?
+          end
+          nil
+        end
+
+        # The last Position of the goal that was logged by +time+. Without a time it is the last of all.
+        def end_of(goal, time)
+          seqno = [goal.route.reach, *(goal.history.seen_by(time).to_i if time)].min.to_i
+          seqno > goal.route.origin.seqno ? Backup::Logs::Position.new(seqno, 0) : goal.route.origin
+        end
+
+        private
+
+        def refresh_backups
+          @inventory = nil unless @inventory&.current?
+          @goals.clear
+          archive.cache.keep_only([*backups.map(&:id), *archive.index_files.map { |file| file.hour.to_s }.uniq,
+                                   *archive.data_files.days])
+          @listed = Command.monotonic
+        end
+      end
+    end
+  end
+end

@@ -1,0 +1,158 @@
+# frozen_string_literal: true
+
+require_relative '../system/disk'
+require_relative 'bookmark'
+require_relative 'feed'
+require_relative 'local_writes'
+require_relative 'replay'
+require_relative 'step'
+
+module PuppetX
+  module Galera
+    module Replica
+      # Applies what the archive has beyond the replica's position, and records each reason to doubt the data. It may be
+      # interrupted at any point.
+      class Follower
+        # Of segments in one step
+        STEP_BYTES = 256 << 20
+        NOTED_BACKUPS = 3
+
+        def initialize(host, feed)
+          @host = host
+          @feed = feed
+          @database = host.database
+          @local_writes = LocalWrites.new(@database.files, @database.datadir)
+        end
+
+        # Ends what an interrupted step has left, and checks the server. Needs no repository.
+        def settle
+          @host.doubt(Host::INTERRUPTED, keep: false) if @host.interrupted?
+          @database.session { |session| check_server(session) }
+        end
+
+        # One step towards the Position that the block returns for the Logs::Goal. Returns whether more is to be done.
+        def step
+          from = settle
+          return false if @host['doubt'] || !from
+
+          @feed.refresh
+          goal = proved(from.position) or return false
+          wanted = yield goal
+          to = within_step(goal.route, from.position, wanted)
+          @host.activity.update('logs_waiting' => true) if to > from.position
+          apply(Step.new(@feed, goal, from, to)) if to > from.position
+          note_obstacle(goal)
+          to < wanted && !@host['doubt']
+        end
+
+        private
+
+        # Returns the Bookmark.
+        def check_server(session)
+          blockers = Blockers.new(session)
+          session.query('SET GLOBAL read_only = ON') if session.query('SELECT @@read_only + 0').join == '0'
+          stop_applier(session) { blockers.check }
+          secure(session) if @host['exposed'] && !@host.interrupted?
+          write = @local_writes.find
+          @host.doubt("it was changed locally, by #{write}", keep: true) if write
+          Bookmark.read(session).tap do |found|
+            found ? @host.state.update('position' => found.position.to_a) : @host.doubt('it has lost its position', keep: true)
+          end
+        end
+
+        # The thread ends by itself with its relay log. Stopping it could leave a statement half done.
+        def stop_applier(session)
+          while (status = session.query('SHOW SLAVE STATUS').first)&.at(Backup::Logs::Applier::RUNNING) == 'Yes'
+            yield
+            Kernel.sleep(Backup::Logs::Applier::LONGEST_POLL)
+          end
+          return unless status || Dir.glob('relay.*', base: @database.datadir).any?
+
+          session.query('RESET SLAVE ALL')
+          @database.remove_files('relay.*')
+        end
+
+        def secure(session)
+          session.query('FLUSH LOCAL ENGINE LOGS')
+          Disk.sync(@database.datadir)
+          @host.state.update('exposed' => nil)
+        end
+
+        # The Logs::Goal, unless the archive does not lead to this position.
+        def proved(position)
+          goal = @feed.own_goal
+          return obstruct('the repository no longer has the logs that follow its position', keep: true) unless goal
+
+          if goal.history.gave_up?(position.seqno, @host['horizon'])
+            @host.doubt('it has transactions that the cluster gave up when it was started without a member', keep: true)
+          elsif goal.route.reach >= position.seqno
+            return goal
+          elsif goal.route.obstacle == :local_ddl
+            @host.doubt("#{goal.cause}, and the replica has applied later rows", keep: false)
+          else
+            obstruct('the archive no longer leads to its position', keep: true)
+          end
+          nil
+        end
+
+        def within_step(route, from, wanted)
+          bytes = 0
+          last = route.passages.find { |one| one.to > from.seqno && (bytes += one.segment.bytes) > STEP_BYTES }
+          last && last.to < wanted.seqno ? Backup::Logs::Position.new(last.to, 0) : wanted
+        end
+
+        def apply(step)
+          Disk.check(@database.datadir)
+          time = step.time
+          notes = @host['notes'].merge(step.backup.id => step.notes).reject { |_, list| list.empty? }
+          @host.state.update('horizon' => time, 'notes' => notes.to_a.last(NOTED_BACKUPS).to_h)
+          @database.session do |session|
+            with_plugins(step, session) { Replay.new(step, @host, session).call(session, @database.pid(session)) }
+            check_server(session)
+          end
+          @host.state.update('time' => time)
+        rescue Backup::Logs::LegReader::Forked
+          @host.doubt('the archive now has another transaction at its position', keep: true)
+        rescue Backup::Logs::Replay::Failed => e
+          settle
+          @host.doubt(e.text, keep: false)
+        end
+
+        # MariaDB does not log INSTALL and UNINSTALL.
+        def with_plugins(step, session)
+          lists = step.legs.filter_map { |leg| leg.segment.plugins }
+          installed = session.query("SELECT CONCAT(name, '=', dl) FROM mysql.plugin").flatten
+          (lists.flatten.uniq - installed).each do |plugin|
+            name, _, library = plugin.partition('=')
+            session.query("INSTALL PLUGIN IF NOT EXISTS #{Sql.identifier(name)} SONAME '#{library[/\A[\w.-]*/]}'")
+          end
+          yield
+          (lists.empty? ? [] : installed - lists.flatten).each do |plugin|
+            session.query("UNINSTALL PLUGIN IF EXISTS #{Sql.identifier(plugin.partition('=').first)}")
+          end
+        end
+
+        def note_obstacle(goal)
+          waiting = @host['position'].first < goal.route.reach
+          @host.activity.update('logs_waiting' => waiting)
+          if !waiting && @feed.backups.fetch(0).state_uuid != @host['state_uuid']
+            obstruct('the cluster has a new state UUID, as after a restore', keep: true)
+          elsif !waiting && goal.route.obstacle
+            obstruct("the archive has a gap: #{goal.cause}", keep: goal.route.obstacle == :forked)
+          else
+            @host.activity.update('obstacle' => nil)
+          end
+        end
+
+        # The data is right, but cannot advance. Another member's upload may still change that.
+        def obstruct(text, keep:)
+          known = @host.activity.read['obstacle']
+          since = known && known['position'] == @host['position'] ? known['since'] : Time.now.to_i
+          obstacle = { 'text' => text, 'keep' => keep, 'since' => since, 'position' => @host['position'] }
+          @host.activity.update('obstacle' => obstacle)
+          nil
+        end
+      end
+    end
+  end
+end

@@ -1,0 +1,91 @@
+# frozen_string_literal: true
+
+require_relative '../backup/config'
+require_relative '../backup/repository'
+require_relative '../member/status_file'
+require_relative 'database'
+
+module PuppetX
+  module Galera
+    module Replica
+      # What the parts of a replica share: its settings, its server, and two files. The durable +state+ has:
+      #
+      #   state_uuid, seed  of the data, and the seqno of the backup that it began with
+      #   position, time    as of the last round; the server's own position counts (Bookmark)
+      #   horizon           no applied transaction was logged after this time. Times are Unix milliseconds.
+      #   exposed           the start of the server that is applying what a crash would leave half done
+      #   doubt             why the data must be replaced, and whether it is kept then
+      #   notes             what the logs lack, by the backup after which they do
+      #   paused, seed_wanted, swap, claims, promotion
+      #
+      # +activity+ is in memory, so that it can report a full disk: progress, error, obstacle, and whether logs are waiting.
+      class Host
+        # No galera::backup can have this title.
+        CONFIG = '_replica'
+        DIRECTORY = '/var/lib/galera-replica'
+        RUN_DIRECTORY = '/run/galera-replica'
+        INTERRUPTED = 'the server ended while it applied DDL or other statements'
+        # Another member's upload may close a gap.
+        GAP_SECONDS = 120
+
+        def self.load
+          return new(Backup::Config.load(CONFIG)) if Backup::Config.names.include?(CONFIG)
+
+          raise AdvisedError.new('this node is no replica', 'run the command on the node with galera::replica')
+        end
+
+        attr_reader :config, :database, :state, :activity
+
+        def initialize(config, database = Database.new(config, DIRECTORY))
+          @config = config
+          @database = database
+          @state = Background::StatusFile.new('state', directory: DIRECTORY)
+          @activity = Background::StatusFile.new('activity', directory: RUN_DIRECTORY)
+        end
+
+        def [](field)
+          state.read[field]
+        end
+
+        def setting(name)
+          config.replica.fetch(name)
+        end
+
+        def repository
+          @repository ||= Backup::Repository.new(config)
+        end
+
+        def progress
+          ->(text) { activity.update('progress' => text) }
+        end
+
+        # Transactions up to this time are old enough to be applied; nil without a delay.
+        def due
+          (Time.now.to_i - setting('delay')) * 1000 if setting('delay').positive?
+        end
+
+        # +keep+: the data may have rows that exist nowhere else.
+        def doubt(text, keep:)
+          known = self['doubt']
+          return if known && (known['keep'] || !keep)
+
+          Puppet.warning("the replica needs a new seed: #{text}")
+          state.update('doubt' => { 'text' => text, 'keep' => keep })
+        end
+
+        def note_promotion(fields)
+          state.update('promotion' => self['promotion'].to_h.merge(fields), 'claims' => nil)
+        end
+
+        def lasting_obstacle
+          obstacle = activity.read['obstacle']
+          obstacle if obstacle && Time.now.to_i >= obstacle['since'] + GAP_SECONDS
+        end
+
+        def interrupted?
+          ![nil, database.start_id].include?(self['exposed'])
+        end
+      end
+    end
+  end
+end

@@ -1,0 +1,73 @@
+# frozen_string_literal: true
+
+require_relative '../backup/logs/applier'
+require_relative '../mariadb/private_server'
+require_relative '../system/durable'
+require_relative '../tuning/capacity'
+require_relative '../tuning/chosen_sizes'
+
+module PuppetX
+  module Galera
+    module Replica
+      # The replica's two option files. The one that makes its server a follower is read last, and a promotion removes it.
+      class OptionFiles
+        HEADER = '# This file is managed by Puppet (galera::replica).'
+        LOCAL_LOG = 'galera-local'
+        LOGIN_FILE = 'galera-replica.init'
+        # Only local writes reach the binary log, see LocalWrites.
+        FOLLOWING = %W[--read-only=ON --skip-slave-start --event-scheduler=OFF --wsrep-on=OFF
+                       --log-bin=#{LOCAL_LOG} --log-bin-index=#{LOCAL_LOG}.index --binlog-format=ROW --sync-binlog=1
+                       --encrypt-binlog=OFF --expire-logs-days=0 --log-bin-trust-function-creators=ON
+                       --innodb-flush-log-at-trx-commit=2 --max-allowed-packet=1G
+                       --plugin-load-add=metadata_lock_info].freeze
+
+        # +directory+: of the replica's state.
+        def initialize(config, directory)
+          @config = config
+          @directory = directory
+          @own = File.join(config.replica.fetch('option_directory'), '70-galera-replica.cnf')
+          @following = File.join(File.dirname(@own), 'zzz-galera-following.cnf')
+        end
+
+        def write_own(server)
+          sizes = Tuning::ChosenSizes.new(@directory, server)
+          sizes.choose(Tuning::Capacity.new(@config.service, server.datadir))
+          given = @config.replica.fetch('options').flat_map do |section, settings|
+            ["[#{section}]", *settings.map { |name, value| line(name, value) }]
+          end
+          chosen = sizes.for_option_file.map { |name, value| "loose_#{name} = #{value}" }
+          write(@own, ['bind_address = 0.0.0.0', *chosen, *given])
+        end
+
+        def write_following(datadir)
+          options = Backup::Logs::Applier::OPTIONS + Snapshot::PrivateServer::FILES.grep(/relay|master/) + FOLLOWING
+          write(@following, [*options.map { |option| option.delete_prefix('--') },
+                             line('init_file', File.join(datadir, LOGIN_FILE))])
+        end
+
+        def following?
+          File.exist?(@following)
+        end
+
+        def remove_following
+          Durable.unlink(@following)
+        end
+
+        private
+
+        def line(name, value)
+          [true, ''].include?(value) ? name : %(#{name} = "#{value.to_s.gsub(/["\\]/) { |sign| "\\#{sign}" }}")
+        end
+
+        # Returns whether it has changed.
+        def write(path, lines)
+          text = [HEADER, '[mariadbd]', *lines, ''].join("\n")
+          return false if File.exist?(path) && File.binread(path) == text.b
+
+          Durable.write(path, text)
+          true
+        end
+      end
+    end
+  end
+end

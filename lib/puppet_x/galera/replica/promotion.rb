@@ -1,0 +1,166 @@
+# frozen_string_literal: true
+
+require 'securerandom'
+require 'timeout'
+require_relative '../backup/sites/records'
+require_relative '../backup/sites/takeover'
+require_relative 'follower'
+require_relative 'opening'
+
+module PuppetX
+  module Galera
+    module Replica
+      # Ends following for good, and lets the replica take writes. It needs neither Puppet Server nor orchestrator, and
+      # with +force+ not even the repository.
+      class Promotion
+        # For a repository that was lost with the first site
+        PATIENCE_SECONDS = 30
+        UNFENCED = 'if the first site still runs or starts again, both take writes, unless it has `fenced => true` and ' \
+                   'reaches the repository'
+
+        def initialize(host, force: false)
+          @host = host
+          @force = force
+          @feed = Feed.new(host)
+          @takeover = Backup::Sites::Takeover.new(Backup::Sites::Records.new(host.repository), host['state_uuid'])
+        end
+
+        # What it would do, as sentences. Raises if it would be refused.
+        def preview
+          return ['this server was promoted already'] if @host['promotion']
+
+          check_data
+          effect = 'the server restarts, takes writes, and never follows again'
+          return [*forced_preview, UNFENCED, *warnings, effect] if @force
+
+          ["the replica applies all up to position #{@takeover.final_seqno}, at which the first site was demoted",
+           *warnings, effect]
+        end
+
+        # Call it with the Lock. Returns what was done, as sentences.
+        def call
+          said = @host['promotion'] ? [] : decide
+          said += tolerating('the old site is not fenced yet, and galera-replica keeps trying') { announce }
+          Opening.new(@host).call unless @host['promotion']['open']
+          [*said, *warnings, *@host['promotion']['notes'], "the server takes writes; it had reached #{own_end}"]
+        end
+
+        # Finishes or takes back what an interrupted command has begun.
+        def resume
+          return withdraw unless @host['promotion']
+
+          Opening.new(@host).call unless @host['promotion']['open']
+          announce
+        end
+
+        private
+
+        def decide
+          Follower.new(@host, @feed).settle if @host['state_uuid']
+          check_data
+          id = SecureRandom.hex(8)
+          said = @force ? catch_up_if_possible : claim(id)
+          @host.note_promotion('id' => id)
+          @force ? [*said, "what the first site committed after #{own_end} is lost", UNFENCED] : said
+        end
+
+        # The long part comes first, while the old site can still start.
+        def claim(id)
+          catch_up_to(@takeover.final_seqno)
+          @host.state.update('claims' => [*@host['claims'], id])
+          @takeover.claim(id) { |seqno| catch_up_to(seqno) }
+          []
+        end
+
+        def withdraw
+          claims = @host['claims'] or return
+          @takeover.withdraw(claims)
+          @host.state.update('claims' => nil)
+        end
+
+        def announce
+          return if @host['promotion']['announced']
+
+          promptly { @takeover.announce(@host['promotion']['id']) }
+          @host.note_promotion('announced' => true)
+        end
+
+        def check_data
+          raise AdvisedError.new('the replica has no data yet', "see 'puppet galera replica'") unless @host['state_uuid']
+          return if @force
+          raise AdvisedError.new('the replica is paused', 'resume it, or give up the rest with --force') if @host['paused']
+          return unless @host['doubt']
+
+          raise AdvisedError.new("the data may be wrong: #{@host['doubt']['text']}", 'wait until it has seeded again')
+        end
+
+        def catch_up_to(seqno)
+          catch_up if @host['position'].first < seqno
+          check_data
+          return if @host['position'].first >= seqno
+
+          cause = @host.activity.read.dig('obstacle', 'text') || 'the archive ends there'
+          raise AdvisedError.new("the replica has reached #{own_end}, not #{seqno}: #{cause}",
+                                 'start the first site, and demote it again when the replica is healthy')
+        end
+
+        # Other errors, such as a full disk, are no reason to give up transactions. A pause does that.
+        def catch_up_if_possible
+          return [] if @host['paused']
+
+          unread = tolerating('the rest of the archive was not applied') { promptly { @host.repository.check_present } }
+          catch_up if unread.empty?
+          unread
+        rescue AdvisedError => e
+          raise AdvisedError.new(e.message, "to promote it without the rest, run 'puppet galera replica pause' first")
+        end
+
+        def catch_up
+          follower = Follower.new(@host, @feed)
+          nil while follower.step { |goal| @feed.end_of(goal, nil) }
+        end
+
+        def forced_preview
+          last = own_end
+          unread = tolerating('the rest of the archive cannot be applied') do
+            last = archive_end || last unless @host['paused'] || @host['doubt']
+          end
+          [*unread, "the replica is at #{own_end}", "what the first site committed after #{last} would be lost"]
+        end
+
+        def archive_end
+          promptly { @host.repository.check_present }
+          goal = @feed.own_goal or return
+          place(goal.route.reach, goal.time_of(@feed.end_of(goal, nil))) if goal.route.reach > @host['position'].first
+        end
+
+        def own_end
+          place(@host['position'].first, @host['time'])
+        end
+
+        def place(seqno, time)
+          "position #{seqno} (#{Backup::Logs::Goal.time_text(time)}, #{Time.now.to_i - (time / 1000)} s ago)"
+        end
+
+        def warnings
+          doubt = @host['doubt']&.then { |found| "the data may be wrong: #{found['text']}" }
+          obstacle = @host.lasting_obstacle&.then { |found| "a new seed may have later data: #{found['text']}" }
+          [*doubt, *obstacle, *@host['notes'].values.flatten.uniq].map { |text| "WARNING: #{text}" }
+        end
+
+        def promptly(&block)
+          Timeout.timeout(PATIENCE_SECONDS, &block)
+        rescue Timeout::Error
+          raise AdvisedError, "the repository #{@host.repository.location} has not answered in #{PATIENCE_SECONDS} s"
+        end
+
+        def tolerating(consequence)
+          yield
+          []
+        rescue AdvisedError => e
+          ["WARNING: #{consequence}: #{e.message}"]
+        end
+      end
+    end
+  end
+end

@@ -1,0 +1,82 @@
+# frozen_string_literal: true
+
+require_relative 'follower'
+require_relative 'promotion'
+require_relative 'seeding'
+
+module PuppetX
+  module Galera
+    module Replica
+      # The work of the replica's service: each round does what the state calls for.
+      class Rounds
+        PAUSE_SECONDS = 5
+        # A seed that fails late has loaded disk and network for a long time.
+        LONGEST_PAUSE = 1800
+
+        def initialize(host)
+          @host = host
+          @feed = Feed.new(host)
+          @seeding = Seeding.new(host, @feed)
+        end
+
+        # Returns the seconds until the next one.
+        def call
+          began = Command.monotonic
+          more = work
+          @host.activity.update('error' => nil, 'progress' => nil)
+          more ? 0 : PAUSE_SECONDS
+        rescue Puppet::Error, SystemCallError => e
+          seeded = @host.activity.read['progress']
+          report(e.is_a?(AdvisedError) ? e : AdvisedError.new(e.message))
+          seeded ? (3 * (Command.monotonic - began)).ceil.clamp(PAUSE_SECONDS, LONGEST_PAUSE) : PAUSE_SECONDS
+        end
+
+        private
+
+        def work
+          Promotion.new(@host).resume
+          return false if @host['promotion']
+
+          check_no_member
+          Swap.new(@host).finish
+          more = follow(@follower ||= configure)
+          return more if @host['paused'] || !@seeding.needed?
+
+          @seeding.call
+          true
+        end
+
+        def follow(follower)
+          return false if !@host['state_uuid'] || @host['doubt'] || (@host['seed_wanted'] && !@host.database.answers?)
+          return follower.step { |goal| @feed.end_of(goal, @host.due) } unless @host['paused']
+
+          follower.settle
+          false
+        end
+
+        def configure
+          database = @host.database
+          changed = database.configure(following: !@host['state_uuid'].nil?)
+          Follower.new(@host, @feed).tap do |follower|
+            next unless changed && database.answers?
+
+            follower.settle
+            database.restart
+          end
+        end
+
+        def check_no_member
+          return unless File.exist?("/etc/systemd/system/#{@host.config.service}.service.d/50-galera.conf")
+
+          raise AdvisedError.new('this node is still set up as a member of a cluster',
+                                 "see 'Bring the old site back' in docs/second-site.md")
+        end
+
+        def report(error)
+          Puppet.err(error.message) unless @host.activity.read.dig('error', 'text') == error.text
+          @host.activity.update('error' => { 'text' => error.text, 'next' => error.advice }, 'progress' => nil)
+        end
+      end
+    end
+  end
+end

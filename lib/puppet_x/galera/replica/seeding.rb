@@ -1,0 +1,103 @@
+# frozen_string_literal: true
+
+require_relative '../backup/preparation'
+require_relative '../mariadb/system_tables'
+require_relative '../mariadb/user_data'
+require_relative 'bookmark'
+require_relative 'step'
+require_relative 'swap'
+
+module PuppetX
+  module Galera
+    module Replica
+      # Restores new data beside the replica's own, which serves until the swap. That is the replica's only repair.
+      class Seeding
+        def initialize(host, feed)
+          @host = host
+          @feed = feed
+          @database = host.database
+          @failures = {}
+        end
+
+        def needed?
+          !@host['state_uuid'] || @host['seed_wanted'] || !reason.nil?
+        end
+
+        def call
+          check_vacant unless @host['state_uuid'] || @host['seed_wanted']
+          @feed.refresh
+          goal = choose
+          step = Step.new(@feed, goal, nil, @feed.end_of(goal, @host.due))
+          fields = { 'state_uuid' => step.backup.state_uuid, 'seed' => step.backup.seqno, 'position' => step.to.to_a,
+                     'time' => step.time, 'horizon' => step.time, 'notes' => { step.backup.id => step.notes } }
+          prepare(step)
+          Swap.new(@host).call(fields, keep: keep?(step))
+          Puppet.notice("seeded from backup #{step.backup.id}, up to position #{step.to.seqno}")
+        end
+
+        private
+
+        def reason
+          @host['doubt'] || @host.lasting_obstacle
+        end
+
+        def check_vacant
+          places = UserData.new(@database.datadir).places
+          return if places.empty?
+
+          raise AdvisedError.new("#{@database.datadir} has data of its own: #{Plan::Table.printable(places.join(', '))}",
+                                 "'puppet galera replica seed --yes' moves it aside")
+        end
+
+        def choose
+          uuid = @feed.backups.fetch(0).state_uuid
+          due = @host.due
+          old_enough = @feed.backups.select { |one| one.state_uuid == uuid && (!due || one.time.to_f * 1000 <= due) }
+          raise AdvisedError.new('no backup is as old as the delay', 'wait, or keep backups for longer') if old_enough.empty?
+
+          goal = @feed.goal_among(old_enough.reject { |backup| @failures.key?(backup.id) })
+          goal && useful?(goal) ? goal : raise(no_backup)
+        end
+
+        # Whether it gets past what has stopped the replica
+        def useful?(goal)
+          return true if @host['seed_wanted'] || goal.route.backup.state_uuid != @host['state_uuid']
+
+          goal.route.reach > @host['position'].first || (!goal.route.obstacle && !@host['doubt'].nil?)
+        end
+
+        def no_backup
+          AdvisedError.new(['no backup has logs that the replica could follow', *@failures.values.last].join(': '),
+                           "check that galera::backup has 'binlogs => true', and run 'puppet galera backup' for the cluster")
+        end
+
+        def prepare(step)
+          workspace = @database.workspace
+          workspace.discard
+          workspace.create(workspace.staging)
+          Backup::Preparation.new(@feed.repository, step, @host.progress).into(workspace.staging) do |session|
+            session.query('ALTER TABLE mysql.gtid_slave_pos ENGINE = InnoDB')
+            Bookmark.new(step.to, step.legs.last&.segment&.stamp_of(step.to.seqno)).write(session)
+            SystemTables.new(workspace.staging).record_version(workspace.files)
+            @database.prepare_login(workspace.staging)
+          end
+        rescue Backup::Logs::Replay::Failed, Backup::Damaged => e
+          unusable = e.is_a?(Backup::Damaged) ? [step.backup] : @feed.backups.reject { |one| one.id > step.backup.id }
+          unusable.each { |backup| @failures[backup.id] = e.text }
+          raise no_backup
+        end
+
+        # The old data goes only if the new is known to have all its transactions.
+        def keep?(step)
+          return UserData.new(@database.datadir).places.any? unless @host['state_uuid']
+
+          seqno = @host['position'].first
+          old = @feed.own_goal
+          return true if reason.to_h['keep'] || !old || old.history.gave_up?(seqno, @host['horizon'])
+
+          step.backup.state_uuid != @host['state_uuid'] || step.to.seqno < seqno
+        end
+      end
+    end
+  end
+end

@@ -1,0 +1,45 @@
+# frozen_string_literal: true
+
+require_relative '../backup/target'
+
+module PuppetX
+  module Galera
+    module Replica
+      # The part of a proved route between two positions, in the form that a replay takes.
+      class Step < Backup::Target
+        attr_reader :archive, :goal, :route, :to
+
+        # +from+: a Bookmark, or nil for the backup.
+        def initialize(feed, goal, from, to)
+          whole = goal.route
+          @route = from ? rest_of(whole, from) : whole
+          super(feed.repository, { 'after' => to.to_a, 'transactions' => route.count(to) }, whole.backup)
+          @archive = feed.archive
+          @goal = goal
+          @to = to
+        end
+
+        # In Unix milliseconds
+        def time
+          goal.time_of(to)
+        end
+
+        # What the logs lack since the backup
+        def notes
+          Backup::Logs::Omissions.new(archive, goal, to, skips).notes
+        end
+
+        private
+
+        def rest_of(route, from)
+          seqno = from.position.seqno
+          passages = route.passages.select { |passage| passage.to > seqno }
+          first = passages.shift or return Backup::Logs::Route.new(route.backup, from.position, [], nil)
+
+          cut = Backup::Logs::Route::Passage.new(first.segment, seqno, first.to, from.stamp)
+          Backup::Logs::Route.new(route.backup, from.position, [cut, *passages], nil)
+        end
+      end
+    end
+  end
+end

@@ -1,0 +1,67 @@
+# frozen_string_literal: true
+
+require_relative '../member/data_move'
+require_relative '../system/durable'
+require_relative 'host'
+require_relative 'local_writes'
+
+module PuppetX
+  module Galera
+    module Replica
+      # Replaces the replica's data by the prepared data. The next round finishes an interrupted swap.
+      class Swap
+        # The server's unit does not start while this exists.
+        BARRIER = File.join(Host::DIRECTORY, 'swapping')
+
+        def initialize(host)
+          @host = host
+          @database = host.database
+        end
+
+        # +fields+: the state of the new data.
+        def call(fields, keep:)
+          old = @database.workspace.path_for_old_data(Time.now)
+          @host.state.update('swap' => { 'fields' => fields, 'keep' => keep, 'old' => old, 'stage' => 'prepared' })
+          finish
+        end
+
+        def finish
+          return unless @host['swap']
+
+          move_out if journal['stage'] == 'prepared'
+          move_in if journal['stage'] == 'emptied'
+          @database.configure(following: true)
+          Durable.unlink(BARRIER)
+          @database.start
+          old = journal['old']
+          @database.files.remove_directory(old) unless journal['keep'] || LocalWrites.new(@database.files, old).find
+          @host.activity.update('obstacle' => nil)
+          @host.state.write(journal['fields'])
+        end
+
+        private
+
+        def journal
+          @host['swap']
+        end
+
+        def move_out
+          Durable.write(BARRIER, '')
+          @database.stop
+          @database.workspace.create(journal['old'])
+          Restore::DataMove.new(@database.files).call(from: @database.datadir, to: journal['old'])
+          @host.state.update('swap' => journal.merge('stage' => 'emptied'))
+        end
+
+        def move_in
+          workspace = @database.workspace
+          move = Restore::DataMove.new(@database.files)
+          move.call(from: workspace.staging, to: workspace.datadir) if File.directory?(workspace.staging)
+          move.relabel(workspace.datadir)
+          workspace.discard
+          @host.state.update('swap' => journal.merge('stage' => 'filled'))
+        end
+      end
+    end
+  end
+end

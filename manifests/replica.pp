@@ -1,0 +1,191 @@
+# @summary A MariaDB server that follows a cluster through its backup repository, serves reads, and can be promoted.
+#
+# It needs no orchestrator, and no connection to a member. The cluster's `galera::backup` needs `binlogs => true` and
+# `replicas => true`. The repository's credentials need only read until a promotion.
+#
+# @example One hour behind the cluster
+#   class { 'galera::replica':
+#     cluster    => 'cluster_1',
+#     key        => Sensitive(lookup('backup_key')),
+#     repository => '/mnt/backup',
+#     delay      => '1h',
+#   }
+#
+# @param cluster
+#   The title of the `galera::cluster` to follow.
+# @param key
+#   The key of its `galera::backup`. Required unless `ensure` is `absent`.
+# @param ensure
+#   `absent` removes the service, the key and the replica's state. MariaDB, its option files and its data stay, so a
+#   server that was not promoted stays read-only.
+# @param repository
+#   As in `galera::backup`.
+# @param delay
+#   How old a transaction must be before it is applied, such as `1h`. The repository must keep a backup that is older.
+# @param max_lag
+#   The lag beyond `delay` from which the replica reports a problem.
+# @param skip_local_ddl
+#   Whether to follow past DDL that a member did not replicate, as in a rolling schema change. Otherwise the replica waits
+#   for the next backup, and seeds again. Set it only if such DDL never changes a column.
+# @param health_port
+#   The TCP port for health checks and metrics.
+# @param health_address
+#   The address of that port. Default: all.
+# @param override_options
+#   Settings of MariaDB, by section. A change restarts the server, unless it was promoted.
+# @param packages
+#   The server's package first, then those with `mariadb-backup`, `rclone` and `zstd`. MariaDB must be of the same release
+#   as the cluster's, such as 10.11. Default: those of `galera::member` and `galera::backup`.
+# @param service_name
+#   The systemd service of the database.
+# @param restore_memory
+#   As in `galera::backup`.
+# @param s3_endpoint
+#   As in `galera::backup`.
+# @param s3_region
+#   As in `galera::backup`.
+# @param s3_access_key_id
+#   As in `galera::backup`.
+# @param s3_secret_access_key
+#   As in `galera::backup`.
+# @param s3_session_token
+#   As in `galera::backup`.
+# @param s3_proxy
+#   As in `galera::backup`.
+# @param sftp_host_keys
+#   As in `galera::backup`.
+# @param sftp_private_key
+#   As in `galera::backup`.
+# @param sftp_password
+#   As in `galera::backup`.
+# @param rclone_options
+#   As in `galera::backup`.
+class galera::replica (
+  Galera::Cluster_title                                                          $cluster,
+  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $key                  = undef,
+  Enum['present', 'absent']                                                      $ensure               = 'present',
+  String                                                                         $repository           = '/var/backups/galera',
+  Optional[Variant[String, Integer]]                                             $delay                = undef,
+  Variant[String, Integer]                                                       $max_lag              = '5m',
+  Boolean                                                                        $skip_local_ddl       = false,
+  Integer[1, 65535]                                                              $health_port          = 9201,
+  Optional[Galera::Address]                                                      $health_address       = undef,
+  Hash[
+    Pattern[/\A[\w.-]+\z/],
+    Hash[Pattern[/\A[\w.-]+\z/], Variant[Pattern[/\A[^\n\0]*\z/], Numeric, Boolean]]
+  ]                                                                              $override_options     = {},
+  Optional[Array[String[1], 1]]                                                  $packages             = undef,
+  Galera::Service_name                                                           $service_name         = 'mariadb',
+  Optional[Variant[String, Integer]]                                             $restore_memory       = undef,
+  Optional[String]                                                               $s3_endpoint          = undef,
+  Optional[Pattern[/\A[\w-]+\z/]]                                                $s3_region            = undef,
+  Optional[Variant[String[1], Sensitive[String], Sensitive[Deferred], Deferred]] $s3_access_key_id     = undef,
+  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $s3_secret_access_key = undef,
+  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $s3_session_token     = undef,
+  Optional[Variant[String[1], Sensitive[String], Sensitive[Deferred], Deferred]] $s3_proxy             = undef,
+  Variant[String, Array[String]]                                                 $sftp_host_keys       = [],
+  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $sftp_private_key     = undef,
+  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $sftp_password        = undef,
+  Hash[
+    Pattern[/\A[a-z][a-z0-9-]*\z/],
+    Variant[String, Numeric, Boolean, Sensitive[String], Sensitive[Deferred], Deferred]
+  ]                                                                              $rclone_options       = {},
+) {
+  $libexec  = lookup('galera::libexec_directory', { 'default_value' => '/usr/local/lib/galera' })
+  $launcher = "${libexec}/background"
+  $unit     = '/etc/systemd/system/galera-replica.service'
+  $dropins  = "/etc/systemd/system/${service_name}.service.d"
+  $dropin   = "${dropins}/galera-replica.conf"
+
+  exec { 'reload systemd for galera-replica':
+    command     => 'systemctl daemon-reload',
+    path        => ['/usr/bin', '/bin'],
+    refreshonly => true,
+    subscribe   => File[$unit, $dropin],
+  }
+
+  if $ensure == 'absent' {
+    service { 'galera-replica.service':
+      ensure => stopped,
+      enable => false,
+    }
+    -> file { [$unit, $dropin, '/var/lib/galera-replica', '/run/galera-replica']:
+      ensure => absent,
+      force  => true,
+      backup => false,
+    }
+    -> galera_backup { '_replica':
+      ensure   => absent,
+      launcher => $launcher,
+    }
+  } else {
+    galera::checked('repository', 'repository')
+    galera::checked('endpoint', 's3_endpoint')
+    galera::check_repository('galera::replica')
+
+    $all_packages = $packages.lest || {
+      lookup('galera::member::packages', { 'default_value' => ['mariadb-server'] }) + lookup('galera::backup::packages')
+    }.unique
+    $all_packages.each |$index, $package| {
+      galera::shared_resource('package', $package, { 'ensure' => 'installed', 'require' => if $index > 0 { Package[$all_packages[0]] } })
+    }
+    galera::shared_resource('service', $service_name, { 'enable' => true, 'require' => Package[$all_packages[0]] })
+    [$libexec, $dropins].each |$directory| {
+      galera::shared_resource('file', $directory, { 'ensure' => 'directory', 'owner' => 'root', 'group' => 'root', 'mode' => '0755' })
+    }
+
+    file {
+      default:
+        ensure => file,
+        owner  => 'root',
+        group  => 'root',
+        mode   => '0644';
+      $unit:
+        content => epp('galera/galera-replica.service.epp', { 'launcher' => $launcher, 'service' => $service_name });
+      $dropin:
+        content => "# This file is managed by Puppet (galera::replica).\n[Unit]\nConditionPathExists=!/var/lib/galera-replica/swapping\n";
+    }
+
+    $option_file = lookup('galera::config_file', { 'default_value' => '/etc/mysql/mariadb.conf.d/80-galera.cnf' })
+
+    galera_backup { '_replica':
+      ensure               => present,
+      launcher             => $launcher,
+      key                  => $key,
+      s3_access_key_id     => $s3_access_key_id,
+      s3_secret_access_key => $s3_secret_access_key,
+      s3_session_token     => $s3_session_token,
+      s3_proxy             => $s3_proxy,
+      rclone_options       => unless $rclone_options.empty { $rclone_options },
+      sftp_private_key     => $sftp_private_key,
+      sftp_password        => $sftp_password,
+      settings             => {
+        'cluster'        => $cluster,
+        'member'         => $trusted['certname'],
+        'service'        => $service_name,
+        'repository'     => $repository,
+        'delete'         => false,
+        'restore_memory' => galera::checked('memory', 'restore_memory'),
+        's3_endpoint'    => $s3_endpoint,
+        's3_region'      => $s3_region,
+        'sftp_host_keys' => galera::host_keys($sftp_host_keys),
+        'replica'        => {
+          'delay'            => if $delay { galera::seconds(galera::checked('duration', 'delay')) } else { 0 },
+          'max_lag'          => galera::seconds(galera::checked('duration', 'max_lag')),
+          'skip_local_ddl'   => $skip_local_ddl,
+          'health_port'      => $health_port,
+          'health_address'   => $health_address,
+          'options'          => $override_options,
+          'option_directory' => $option_file.regsubst('/[^/]*\z', ''),
+        }.filter |$_, $value| { $value != undef },
+      }.filter |$_, $value| { $value != undef },
+      require              => [File[$libexec], Package[$all_packages]].flatten,
+    }
+
+    service { 'galera-replica.service':
+      ensure    => running,
+      enable    => true,
+      subscribe => [Galera_backup['_replica'], Exec['reload systemd for galera-replica']],
+    }
+  }
+}

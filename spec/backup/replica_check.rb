@@ -1,0 +1,163 @@
+# frozen_string_literal: true
+
+# Run by tools/test-backup: a replica has the cluster's rows, or says that it may not.
+require 'net/http'
+require_relative '../support/loopback_replica'
+require 'puppet_x/galera/backup/logs/statements'
+require 'puppet_x/galera/backup/sites/demotion'
+
+RSpec.describe 'a replica of a real cluster' do
+  sites = ArchivedCluster::BACKUP::Sites
+
+  before(:context) { @cluster = ArchivedCluster.new }
+  after(:context) { @cluster.stop }
+
+  attr_reader :cluster, :replica
+
+  before do
+    cluster.reset
+    cluster.sql('CREATE TABLE orders (id INT PRIMARY KEY); INSERT INTO orders VALUES (1); ' \
+                'CREATE OR REPLACE USER till@localhost; GRANT ALL ON shop.* TO till@localhost')
+    back_up
+    @replica = LoopbackReplica.new
+    expect_orders '1'
+  end
+
+  after { replica.remove }
+
+  def back_up
+    cluster.back_up
+    cluster.archive(['db1'])
+  end
+
+  def write(statements)
+    cluster.sql(statements)
+    cluster.archive(['db1'])
+  end
+
+  def expect_orders(ids, *problems)
+    expect(replica.follow).to match_array(problems), -> { replica.problems.inspect }
+    expect(replica.sql('SELECT GROUP_CONCAT(id ORDER BY id) FROM shop.orders', user: 'till')).to eq(ids)
+  end
+
+  def insert_as_application
+    replica.sql('INSERT INTO shop.orders VALUES (9)', user: 'till')
+  end
+
+  it 'follows, refuses writes, and takes them after a forced promotion' do
+    write('INSERT INTO orders VALUES (2); CREATE EVENT tidy ON SCHEDULE EVERY 1 DAY DO DO 0')
+    expect_orders '1,2'
+    expect(insert_as_application).to include('ERROR 1290')
+    write('INSERT INTO orders VALUES (3)')
+    expect { replica.command('promote', yes: true) }.to raise_error(/may still take writes/)
+    expect(replica.command('promote', force: true)['said']).to include(/after position #{cluster.mark - 1} .* be lost/)
+    expect(replica.command('promote', force: true, yes: true)['said']).to include(/events are off.*shop.tidy/)
+    insert_as_application
+    write('INSERT INTO orders VALUES (4)')
+    expect_orders '1,2,3,9'
+    expect(replica.sql("USE mysql; SHOW TABLES LIKE 'galera%'; SELECT 1 FROM user WHERE user LIKE 'gal%'")).to eq('')
+  end
+
+  it 'is promoted after a demotion, unless that was withdrawn or the archive lacks its last statement' do
+    member = cluster.members['db1']
+    allow(member.config).to receive(:replicas?).and_return(true)
+    fake_unit = double(look: double(active_state: 'inactive', pids: []))
+    demotion = sites::Demotion.new(member.config, ArchivedCluster::QUIET, spool: member.spool, unit: fake_unit)
+    demotion.call('d1', %w[db1]) { cluster.sql('CREATE TABLE last (id INT PRIMARY KEY)') }
+    expect { replica.command('promote', yes: true) }.to raise_error(/last statements are not in the archive/)
+    sites::Guard.new(member.config).before_start
+    expect { replica.command('promote', yes: true) }.to raise_error(/may still take writes/)
+    demotion.call('d2', %w[db1]) { write('INSERT INTO orders VALUES (2)') }
+    replica.command('promote', yes: true)
+    expect_orders '1,2'
+    expect { sites::Guard.new(member.config).before_start }.to raise_error(/the replica db4 was promoted/)
+  end
+
+  it 'still has a dropped table with a delay, and advances to just before the DROP' do
+    replica.declare(delay: 3600)
+    write('INSERT INTO orders VALUES (2); CREATE TABLE other (id INT PRIMARY KEY); DROP TABLE orders')
+    expect_orders '1'
+    drop = ArchivedCluster::LOGS::Statements.new(replica.host.repository, match: 'drop table').call['statements'].last
+    replica.command('advance', until_seqno: JSON.generate(drop)[/--until-seqno ([\d+]+)/, 1], yes: true)
+    replica.declare(delay: 0)
+    expect_orders '1,2', 'replica_paused'
+    replica.command('resume', yes: true)
+    expect([replica.follow, replica.sql('SHOW TABLES FROM shop')]).to eq([[], 'other'])
+  end
+
+  it 'seeds again after a local write, and keeps that data' do
+    write('CREATE TABLE cache (id INT PRIMARY KEY) ENGINE = MEMORY')
+    replica.follow
+    replica.declare(options: { mysqld: { init_connect: %(SET @note = "a\\\\b # c") } })
+    replica.follow
+    expect(replica.sql('SELECT @note', user: 'till')).to eq('a\\\\b # c')
+    replica.sql('USE shop; SELECT * FROM cache; FLUSH TABLES; ANALYZE TABLE orders; CREATE TEMPORARY TABLE t SELECT 1')
+    expect_orders '1'
+    replica.sql('INSERT INTO shop.orders VALUES (9)')
+    expect_orders '1', 'data_kept'
+  end
+
+  it 'waits at a rolling schema change, and seeds from the next backup' do
+    stub_const("#{LoopbackReplica::REPLICA}::Host::GAP_SECONDS", 0)
+    cluster.everywhere('SET wsrep_osu_method = RSU; ALTER TABLE orders ADD total INT FIRST')
+    write('INSERT INTO orders VALUES (20, 2)')
+    expect_orders '1', 'cannot_follow', 'round_failed'
+    back_up
+    expect_orders '1,2'
+  end
+
+  it 'keeps its data if the archive has another transaction at its position' do
+    write('INSERT INTO orders VALUES (2)')
+    replica.follow
+    replica.sql("SET GLOBAL gtid_slave_pos = REGEXP_REPLACE(@@gtid_slave_pos, '-[0-9]+-', '-7-')")
+    write('INSERT INTO orders VALUES (3)')
+    expect_orders '1,2,3', 'data_kept'
+  end
+
+  it 'names a wrong key, a missing repository and a full disk, and continues afterwards' do
+    write('INSERT INTO orders VALUES (2)')
+    error = -> { expect_orders('1', 'round_failed').then { replica.problems['round_failed'] } }
+    replica.declare(key: 'sixteen others!!')
+    expect(error.call).to include('the key does not open')
+    replica.declare
+    File.rename('/srv/backups', '/srv/away')
+    expect(error.call).to include('there is no repository')
+    File.rename('/srv/away', '/srv/backups')
+    system('fallocate', '--length=9G', "#{LoopbackReplica::DISK}/filler", err: File::NULL)
+    expect(error.call).to match(/nearly full|No space/)
+    File.unlink("#{LoopbackReplica::DISK}/filler")
+    expect_orders '1,2'
+  end
+
+  it 'is promoted by force without the repository, and records that later' do
+    File.rename('/srv/backups', '/srv/away')
+    expect(replica.command('promote', force: true, yes: true)['said']).to include(/old site is not fenced yet/)
+    insert_as_application
+    expect_orders '1,9', 'promotion_unannounced', 'round_failed'
+    File.rename('/srv/away', '/srv/backups')
+    expect_orders '1,9'
+  end
+
+  it 'ends a reader that blocks DDL' do
+    stub_const("#{LoopbackReplica::REPLICA}::Blockers::PATIENCE_SECONDS", 1)
+    write('ALTER TABLE orders ADD total INT; INSERT INTO orders VALUES (2, 20)')
+    replica.session do |reader|
+      reader.query('BEGIN', 'SELECT * FROM shop.orders')
+      expect_orders '1,2'
+      expect { reader.query('DO 0') }.to raise_error(PuppetX::Galera::Session::Failed)
+    end
+  end
+
+  it 'runs as a service that answers health checks, and gives way to a command' do
+    replica.declare(max_lag: 0)
+    write('INSERT INTO orders VALUES (2)')
+    get = ->(path) { Net::HTTP.get_response('127.0.0.1', path, 9201) }
+    replica.with_service do
+      Timeout.timeout(120) { sleep(0.5) until replica.sql('SELECT MAX(id) FROM shop.orders') == '2' }
+      Timeout.timeout(120) { sleep(0.5) until get.call('/').body == "following source_silent\n" }
+      expect(%w[/ /fresh /other].map { |path| get.call(path).code }).to eq(%w[200 503 404])
+      expect(get.call('/metrics').body).to include(%({cluster="c1",code="source_silent",severity="warning"} 1\n))
+      expect(replica.command('pause')['said']).to eq(["the replica is paused at position #{cluster.mark - 1}"])
+    end
+  end
+end

@@ -1,0 +1,27 @@
+# frozen_string_literal: true
+
+require 'spec_helper'
+require_relative '../../../../support/two_sites'
+
+describe 'a move between sites, in every order of its steps' do
+  def outcomes(other = [:start, 'db1'])
+    TwoSites.new([:demote, 'db1'], [:demote, 'db2'], [:promote, 'db4'], other).outcomes
+  end
+
+  def mutate(name, &methods)
+    stub_const("#{TwoSites::SITES}::#{name}", Class.new(TwoSites::SITES.const_get(name), &methods))
+  end
+
+  it 'lets either the cluster start or the replica take over, and loses no write' do
+    expect(outcomes).to contain_exactly(:promoted, :started_again)
+  end
+
+  it 'promotes at most one of two replicas' do
+    expect(outcomes([:promote, 'db5'])).to contain_exactly(:promoted)
+  end
+
+  it 'finds the mutant that claims only after it has seen the demotion' do
+    mutate(:Takeover) { define_method(:claim) { |id, &go| go.call(final_seqno.tap { @records.add('promoting', id) }) } }
+    expect(outcomes).to include(:two_sites, :lost_write)
+  end
+end
