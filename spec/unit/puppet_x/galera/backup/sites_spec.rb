@@ -3,7 +3,7 @@
 require 'spec_helper'
 require_relative '../../../../support/two_sites'
 
-describe 'a move between sites, in every order of its steps' do
+RSpec.describe 'a move between sites, in every order of its steps' do
   def outcomes(other = [:start, 'db1'])
     TwoSites.new([:demote, 'db1'], [:demote, 'db2'], [:promote, 'db4'], other).outcomes
   end
