@@ -1,8 +1,9 @@
 # frozen_string_literal: true
 
-# Run by tools/test-backup: random statements on a real cluster, and restores that must equal its dumps.
+# Run by tools/test-backup: random statements on a real cluster, and restores and replicas that must equal its dumps.
 # GALERA_SEEDS=7,20-30 chooses the seeds. What a failure leaves is kept in build/differential.
 require_relative '../support/archived_cluster'
+require_relative '../support/loopback_replica'
 require_relative 'differential/dump'
 require_relative 'differential/generator'
 
@@ -65,11 +66,23 @@ RSpec.describe 'a restore after random statements' do
   end
 
   # What the dumps show, and what a rehearsal would report
-  define_method(:differences) do |target, live|
-    cluster.restore(target) do |session|
-      [Differential::Dump.differences(Differential::Dump.of(session.query('SELECT @@socket').join), live.dumps),
-       backup::Contents.new(session, quiet).differences(live.contents)]
-    end
+  define_method(:differences) do |session, live|
+    [Differential::Dump.differences(Differential::Dump.of(session.query('SELECT @@socket').join), live.dumps),
+     backup::Contents.new(session, quiet).differences(live.contents)]
+  end
+
+  # The notes and differences of a restore
+  define_method(:restored) do |live|
+    target = target_at(live.seqno)
+    [target.to_h['notes'], *cluster.restore(target) { |session| differences(session, live) }]
+  end
+
+  # The same of a replica. A problem counts as a refusal.
+  define_method(:followed) do |replica, live|
+    cluster.archive
+    raise backup::Error, replica.problems.values.join('; ') if (replica.follow - ['logs_incomplete']).any?
+
+    [replica.host['notes'].values.flatten, *replica.session { |session| differences(session, live) }]
   end
 
   # Any other refusal is a failure.
@@ -92,10 +105,9 @@ RSpec.describe 'a restore after random statements' do
       'the copy of a temporary table' => (/: \) ENGINE=.* CHARSET=/ if notes.any?(/check the character set/)) }.compact
   end
 
-  define_method(:verdict) do |live|
-    target = target_at(live.seqno)
-    found, alarms = differences(target, live)
-    warned = warnings(target.to_h['notes'], live).select { |_, lines| found.any?(lines) }
+  define_method(:verdict) do |live, replica = nil|
+    notes, found, alarms = replica ? followed(replica, live) : restored(live)
+    warned = warnings(notes, live).select { |_, lines| found.any?(lines) }
     announced = found.any? && found.all?(Regexp.union(warned.values))
     next "with the right rows, and a warning of #{warned.keys.join(' and ')}" if announced
 
@@ -108,20 +120,34 @@ RSpec.describe 'a restore after random statements' do
     "refused after #{reason_for(e.text, live) or raise}"
   end
 
+  # Yields a snapshot in the middle, and one at the end.
+  define_method(:run_rounds) do |generator, &block|
+    middle = generator.pick([*1...rounds])
+    rolling = generator.pick([*1..rounds]) if generator.chance?(0.1)
+    (1..rounds).filter_map do |round|
+      cluster.archive([generator.pick(names)]) if generator.chance?(0.06)
+      roll(generator.rolling_change) if round == rolling
+      generator.pick(names).then { |member| execute(generator.statements(15, member), member) }
+      block.call(take_snapshot) if [middle, rounds].include?(round)
+    end
+  end
+
   seeds.each do |seed|
     it "gives the cluster's data or is refused, with seed #{seed}" do
-      generator = Differential::Generator.new(seed)
-      begin_with(generator)
-      middle = generator.pick([*1...rounds])
-      rolling = generator.pick([*1..rounds]) if generator.chance?(0.1)
-      snapshots = (1..rounds).filter_map do |round|
-        cluster.archive([generator.pick(names)]) if generator.chance?(0.06)
-        roll(generator.rolling_change) if round == rolling
-        generator.pick(names).then { |member| execute(generator.statements(15, member), member) }
-        take_snapshot if [middle, rounds].include?(round)
-      end
+      begin_with(generator = Differential::Generator.new(seed))
+      snapshots = run_rounds(generator, &:itself)
       cluster.archive
       snapshots.each { |live| totals["restores #{verdict(live)}"] += 1 }
+    end
+
+    it "does the same on a replica, with seed #{seed}", :replica do
+      stub_const("#{LoopbackReplica::REPLICA}::Host::GAP_SECONDS", 0)
+      begin_with(generator = Differential::Generator.new(seed))
+      cluster.archive
+      (replica = LoopbackReplica.new).follow
+      run_rounds(generator) { |live| totals["replicas #{verdict(live, replica)}"] += 1 }
+    ensure
+      replica&.remove
     end
   end
 

@@ -3,7 +3,9 @@
 # One measured command: command.rb NAME COMMAND POSITION. It fails unless its answer reaches that position.
 $LOAD_PATH.unshift(File.expand_path('../../../lib', __dir__))
 require 'puppet'
-%w[cli/backup_listing backup/logs/statements backup/archiver].each { |file| require "puppet_x/galera/#{file}" }
+%w[cli/backup_listing backup/logs/statements backup/archiver replica/feed].each do |file|
+  require "puppet_x/galera/#{file}"
+end
 
 backup = PuppetX::Galera::Backup
 name, command, position = ARGV
@@ -18,6 +20,10 @@ answer =
     report.update('archived' => { 'seqno' => position.to_i, 'time' => 0 })
     backup::Logs::Survey.new(repository.config, Struct.new(:state).new, backup::Logs::Spool.new(name), report).call
     report.read.dig('restorable', 'until_seqno')
+  when 'round' # of a replica, up to its replay
+    host = PuppetX::Galera::Replica::Host.new(repository.config, nil)
+    feed = PuppetX::Galera::Replica::Feed.new(host, backup::Logs::Cache.of(repository)).tap(&:refresh)
+    feed.goal_among(feed.backups).route.reach
   when 'expiry'
     backup::Archive.new(repository).expire([backup::Manifest.new({ 'id' => backup::Manifest.id_for(Time.now) })])
     position

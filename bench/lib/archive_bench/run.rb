@@ -14,7 +14,7 @@ module ArchiveBench
   # Each command is a new process. It finds the cache as the archiver's survey has left it two minutes of logs earlier.
   class Run
     ROOT = '/srv/archives'
-    COMMANDS = %w[listing preview statements survey].freeze
+    COMMANDS = %w[listing preview statements survey round].freeze
     ROW = '%-36s %8s %8s %8s %8s'
 
     def initialize(days:, conflicts:, rounds:, segments:, only:)
@@ -42,7 +42,8 @@ module ArchiveBench
       FileUtils.mkdir_p(BACKUP::Config::DIRECTORY)
       { "folder-#{title}" => { 'repository' => "#{ROOT}/#{title}" }, "s3-#{title}" => @s3.settings(title) }
         .each do |name, place|
-          values = { 'name' => name, 'cluster' => 'c1', 'member' => 'db1', 'key' => 'sixteen letters!' }
+          values = { 'name' => name, 'cluster' => 'c1', 'member' => 'db1', 'key' => 'sixteen letters!',
+                     'replica' => { 'skip_local_ddl' => false } }
           File.write(BACKUP::Config.path(name), JSON.generate(values.merge(place)))
         end
       Generator.new(BACKUP::Repository.new(BACKUP::Config.load("folder-#{title}")), conflicts)

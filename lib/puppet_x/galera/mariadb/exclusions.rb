@@ -20,7 +20,7 @@ module PuppetX
         COLUMNS = %w[created modified timestamp grantor status originator last_executed].freeze
 
         # Each member makes them for itself: the watcher, a state transfer, and the packages.
-        ACCOUNTS = "User IN ('galera_probe', 'galera_watch', 'mariadb.sys', 'debian-sys-maint') " \
+        ACCOUNTS = "User IN ('galera_probe', 'galera_watch', 'galera_replica', 'mariadb.sys', 'debian-sys-maint') " \
                    "OR User LIKE 'wsrep.sst.%'"
 
         # A server drops such an event when it finds that it has ended.

@@ -13,10 +13,10 @@ module PuppetX
 
         attr_reader :repository, :archive
 
-        def initialize(host)
+        def initialize(host, cache = Backup::Logs::Cache.new(File.join(Host::DIRECTORY, 'cache')))
           @host = host
           @repository = host.repository
-          @archive = Backup::Archive.new(repository, Backup::Logs::Cache.new(File.join(Host::DIRECTORY, 'cache')))
+          @archive = Backup::Archive.new(repository, cache)
           @past_local_ddl = host.setting('skip_local_ddl')
           @goals = {}
           @listed = 0.0
