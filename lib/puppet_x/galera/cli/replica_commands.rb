@@ -65,7 +65,7 @@ module PuppetX
 
           change do
             host.state.update('paused' => true)
-            Replica::Follower.new(host, feed).settle if host['state_uuid'] && host.database.answers?
+            Replica::Checkpoint.new(host).call if host['state_uuid'] && host.database.answers?
             [paused_at]
           end
         end

@@ -1,9 +1,8 @@
 # frozen_string_literal: true
 
 require_relative '../system/disk'
-require_relative 'bookmark'
+require_relative 'checkpoint'
 require_relative 'feed'
-require_relative 'local_writes'
 require_relative 'replay'
 require_relative 'step'
 
@@ -21,18 +20,12 @@ module PuppetX
           @host = host
           @feed = feed
           @database = host.database
-          @local_writes = LocalWrites.new(@database.files, @database.datadir)
-        end
-
-        # Ends what an interrupted step has left, and checks the server. Needs no repository.
-        def settle
-          @host.doubt(Host::INTERRUPTED, keep: false) if @host.interrupted?
-          @database.session { |session| check_server(session) }
+          @checkpoint = Checkpoint.new(host)
         end
 
         # One step towards the Position that the block returns for the Logs::Goal. Returns whether more is to be done.
         def step
-          from = settle
+          from = @checkpoint.call
           return false if @host['doubt'] || !from
 
           @feed.refresh
@@ -46,37 +39,6 @@ module PuppetX
         end
 
         private
-
-        # Returns the Bookmark.
-        def check_server(session)
-          blockers = Blockers.new(session)
-          session.query('SET GLOBAL read_only = ON') if session.query('SELECT @@read_only + 0').join == '0'
-          stop_applier(session) { blockers.check }
-          secure(session) if @host['exposed'] && !@host.interrupted?
-          write = @local_writes.find
-          @host.doubt("it was changed locally, by #{write}", keep: true) if write
-          Bookmark.read(session).tap do |found|
-            found ? @host.state.update('position' => found.position.to_a) : @host.doubt('it has lost its position', keep: true)
-          end
-        end
-
-        # The thread ends by itself with its relay log. Stopping it could leave a statement half done.
-        def stop_applier(session)
-          while (status = session.query('SHOW SLAVE STATUS').first)&.at(Backup::Logs::Applier::RUNNING) == 'Yes'
-            yield
-            Kernel.sleep(Backup::Logs::Applier::LONGEST_POLL)
-          end
-          return unless status || Dir.glob('relay.*', base: @database.datadir).any?
-
-          session.query('RESET SLAVE ALL')
-          @database.remove_files('relay.*')
-        end
-
-        def secure(session)
-          session.query('FLUSH LOCAL ENGINE LOGS')
-          Disk.sync(@database.datadir)
-          @host.state.update('exposed' => nil)
-        end
 
         # The Logs::Goal, unless the archive does not lead to this position.
         def proved(position)
@@ -107,14 +69,15 @@ module PuppetX
           notes = @host['notes'].merge(step.backup.id => step.notes).reject { |_, list| list.empty? }
           @host.state.update('horizon' => time, 'notes' => notes.to_a.last(NOTED_BACKUPS).to_h)
           @database.session do |session|
+            @checkpoint.before_replay(session)
             with_plugins(step, session) { Replay.new(step, @host, session).call(session, @database.pid(session)) }
-            check_server(session)
           end
+          @checkpoint.call
           @host.state.update('time' => time)
         rescue Backup::Logs::LegReader::Forked
           @host.doubt('the archive now has another transaction at its position', keep: true)
         rescue Backup::Logs::Replay::Failed => e
-          settle
+          @checkpoint.call
           @host.doubt(e.text, keep: false)
         end
 

@@ -56,7 +56,7 @@ module PuppetX
         private
 
         def decide
-          Follower.new(@host, @feed).settle if @host['state_uuid']
+          Checkpoint.new(@host).call if @host['state_uuid']
           check_data
           id = SecureRandom.hex(8)
           said = @force ? catch_up_if_possible : claim(id)

@@ -50,19 +50,17 @@ module PuppetX
           return false if !@host['state_uuid'] || @host['doubt'] || (@host['seed_wanted'] && !@host.database.answers?)
           return follower.step { |goal| @feed.end_of(goal, @host.due) } unless @host['paused']
 
-          follower.settle
+          Checkpoint.new(@host).call
           false
         end
 
         def configure
           database = @host.database
-          changed = database.configure(following: !@host['state_uuid'].nil?)
-          Follower.new(@host, @feed).tap do |follower|
-            next unless changed && database.answers?
-
-            follower.settle
+          if database.configure(following: !@host['state_uuid'].nil?) && database.answers?
+            Checkpoint.new(@host).call
             database.restart
           end
+          Follower.new(@host, @feed)
         end
 
         def check_no_member

@@ -12,8 +12,14 @@ module PuppetX
           ROUTINE = /\ACREATE (OR REPLACE )?DEFINER=(`[^`]*`|"[^"]*"|[^\s`"])+ (AGGREGATE|FUNC|PROC|PACK)/n.freeze
           # Unlike Galera's applier, the thread ignores SET STATEMENT. Most settings are in the event, but not these.
           PREFIX = %r{\A(?:\s|/\*M?!\d*|/\*.*?\*/)*+SET\s+STATEMENT\s(.*?)\bFOR\b}imn.freeze
-          UNLOGGED = /\b(default_storage_engine|innodb_compression_default|innodb_default_encryption_key_id|old_mode)
-                      \s*=\s*(?!DEFAULT\b)('[\w,]*'|"[\w,]*"|\w+)/inx.freeze
+          NAMES = %w[default_storage_engine innodb_compression_default innodb_default_encryption_key_id old_mode].freeze
+          UNLOGGED = /\b(#{NAMES.join('|')})\s*=\s*(?!DEFAULT\b)('[\w,]*'|"[\w,]*"|\w+)/in.freeze
+
+          # The server's present values of all that this class may change, as assignments.
+          def self.current(session)
+            rows = session.query("SHOW GLOBAL VARIABLES WHERE Variable_name IN ('#{[PRIVILEGES, *NAMES].join("', '")}')")
+            rows.map { |name, value| /\A\d+\z/.match?(value) ? "#{name} = #{value}" : "#{name} = '#{value}'" }
+          end
 
           def initialize(session)
             @session = session

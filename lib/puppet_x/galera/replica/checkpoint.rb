@@ -1,0 +1,77 @@
+# frozen_string_literal: true
+
+require_relative '../backup/logs/statement_settings'
+require_relative '../system/disk'
+require_relative 'blockers'
+require_relative 'bookmark'
+require_relative 'host'
+require_relative 'local_writes'
+
+module PuppetX
+  module Galera
+    module Replica
+      # Brings the replica's server to a known state, whatever has interrupted the last replay, and records its position.
+      class Checkpoint
+        def initialize(host)
+          @host = host
+          @database = host.database
+          @local_writes = LocalWrites.new(@database.files, @database.datadir)
+        end
+
+        # Returns the Bookmark, or nil if the server has none. Needs no repository.
+        def call
+          @host.doubt(Host::INTERRUPTED, keep: false) if @host.interrupted?
+          write = @local_writes.find
+          @host.doubt("it was changed locally, by #{write}", keep: true) if write
+          @database.session do |session|
+            session.query('SET GLOBAL read_only = ON') if session.query('SELECT @@read_only + 0').join == '0'
+            stop_applier(session)
+            restore_settings(session)
+            secure(session) if @host['exposed'] && !@host.interrupted?
+            Bookmark.read(session).tap { |bookmark| record(bookmark) }
+          end
+        end
+
+        def before_replay(session)
+          @host.activity.update('settings' => [@database.start_id, Backup::Logs::StatementSettings.current(session)])
+        end
+
+        private
+
+        def record(bookmark)
+          return @host.doubt('it has lost its position', keep: true) unless bookmark
+
+          @host.state.update('position' => bookmark.position.to_a)
+        end
+
+        # The thread ends by itself with its relay log. Stopping it could leave a statement half done.
+        def stop_applier(session)
+          blockers = Blockers.new(session)
+          while (status = session.query('SHOW SLAVE STATUS').first)&.at(Backup::Logs::Applier::RUNNING) == 'Yes'
+            blockers.check
+            Kernel.sleep(Backup::Logs::Applier::LONGEST_POLL)
+          end
+          return unless status || Dir.glob('relay.*', base: @database.datadir).any?
+
+          session.query('RESET SLAVE ALL')
+          @database.remove_files('relay.*')
+        end
+
+        # A replay changes them for single statements, and may have been interrupted then.
+        def restore_settings(session)
+          start_id, values = @host.activity.read['settings']
+          return unless values
+
+          session.query(*values.map { |assignment| "SET GLOBAL #{assignment}" }) if start_id == @database.start_id
+          @host.activity.update('settings' => nil)
+        end
+
+        def secure(session)
+          session.query('FLUSH LOCAL ENGINE LOGS')
+          Disk.sync(@database.datadir)
+          @host.state.update('exposed' => nil)
+        end
+      end
+    end
+  end
+end
