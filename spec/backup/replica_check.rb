@@ -138,6 +138,27 @@ RSpec.describe 'a replica of a real cluster' do
     expect_orders '1,9'
   end
 
+  it 'follows although root gets a password and its own account is dropped' do
+    replica.sql("SET sql_log_bin = 0; ALTER USER root@localhost IDENTIFIED BY 'new'")
+    write('DROP USER IF EXISTS galera_replica@localhost; INSERT INTO orders VALUES (2)')
+    expect_orders '1,2'
+    expect(replica.command('promote', force: true, yes: true)['said']).to include(/root@localhost now logs in/)
+  end
+
+  it 'keeps its data if the logs after it have expired' do
+    stub_const("#{LoopbackReplica::REPLICA}::Host::GAP_SECONDS", 0)
+    cluster.sql('INSERT INTO orders VALUES (2)')
+    back_up
+    FileUtils.rm_r(Dir['/srv/backups/c1/backups/*'].min)
+    expect_orders '1,2', 'data_kept'
+  end
+
+  it 'warns if it is promoted after a failed replay' do
+    replica.sql('SET sql_log_bin = 0; DELETE FROM shop.orders')
+    write('UPDATE orders SET id = 2')
+    expect(replica.command('promote', force: true, yes: true)['said']).to include(/data may be wrong.*UPDATE shop.orders/)
+  end
+
   it 'ends a reader that blocks DDL' do
     stub_const("#{LoopbackReplica::REPLICA}::Blockers::PATIENCE_SECONDS", 1)
     write('ALTER TABLE orders ADD total INT; INSERT INTO orders VALUES (2, 20)')

@@ -39,7 +39,7 @@ module PuppetX
           tables = session.query(OWN_TABLES).flatten.grep(UserData::SYSTEM_TABLES)
           session.query(Restore::Staging::LEFTOVERS, "SET GLOBAL gtid_slave_pos = ''",
                         *tables.map { |table| "DROP TABLE mysql.#{table}" })
-          notes = [*Restore::RootLogin.new(session).keep_working, *events(session)]
+          notes = [*Restore::RootLogin.new(session).keep_working, events(session)].compact
           session.query("DROP USER #{Database::USER}@localhost", 'FLUSH LOCAL ENGINE LOGS')
           notes
         end

@@ -56,7 +56,7 @@ module PuppetX
         private
 
         def line(name, value)
-          [true, ''].include?(value) ? name : %(#{name} = "#{value.to_s.gsub(/["\\]/) { |sign| "\\#{sign}" }}")
+          value == true ? name : %(#{name} = "#{value.to_s.gsub(/["\\]/) { |sign| "\\#{sign}" }}")
         end
 
         # Returns whether it has changed.

@@ -28,7 +28,7 @@ module PuppetX
         rescue Puppet::Error, SystemCallError => e
           seeded = @host.activity.read['progress']
           report(e.is_a?(AdvisedError) ? e : AdvisedError.new(e.message))
-          seeded ? (3 * (Command.monotonic - began)).ceil.clamp(PAUSE_SECONDS, LONGEST_PAUSE) : PAUSE_SECONDS
+          seeded ? (3 * (Command.monotonic - began.to_f)).ceil.clamp(PAUSE_SECONDS, LONGEST_PAUSE) : PAUSE_SECONDS
         end
 
         private

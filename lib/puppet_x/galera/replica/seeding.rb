@@ -93,7 +93,7 @@ module PuppetX
 
           seqno = @host['position'].first
           old = @feed.own_goal
-          return true if reason.to_h['keep'] || !old || old.history.gave_up?(seqno, @host['horizon'])
+          return true if reason&.fetch('keep') || !old || old.history.gave_up?(seqno, @host['horizon'])
 
           step.backup.state_uuid != @host['state_uuid'] || step.to.seqno < seqno
         end

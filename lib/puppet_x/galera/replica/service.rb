@@ -26,7 +26,7 @@ module PuppetX
             loop do
               worker = Lock.hold('wanted') { Thread.new { Lock.hold('work') { work } } }
               Kernel.sleep(POLL_SECONDS) until Lock.held?('wanted')
-              worker.kill.join
+              worker.tap(&:kill).join
             end
           end
         end

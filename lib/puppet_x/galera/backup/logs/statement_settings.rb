@@ -18,7 +18,7 @@ module PuppetX
           # The server's present values of all that this class may change, as assignments.
           def self.current(session)
             rows = session.query("SHOW GLOBAL VARIABLES WHERE Variable_name IN ('#{[PRIVILEGES, *NAMES].join("', '")}')")
-            rows.map { |name, value| /\A\d+\z/.match?(value) ? "#{name} = #{value}" : "#{name} = '#{value}'" }
+            rows.map { |name, value| value&.match?(/\A\d+\z/) ? "#{name} = #{value}" : "#{name} = '#{value}'" }
           end
 
           def initialize(session)
