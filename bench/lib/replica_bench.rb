@@ -28,7 +28,8 @@ class ReplicaBench
       last = @cluster.mark
       Timeout.timeout(600) { sleep(1) until @replica.host['position'].first >= last }
     end
-    abort 'the replica has other rows' unless [@cluster, @replica].map { |one| one.sql(@workload.class::CHECKSUM) }.uniq.one?
+    query = ReplayBench::Workload::CHECKSUM
+    abort 'the replica has other rows' unless @replica.sql(query) == @cluster.sql(query)
   end
 
   private
@@ -55,7 +56,7 @@ class ReplicaBench
   end
 
   def measure(pid)
-    puts '| seconds | transactions a second | median lag | longest | peak MB of the service | load |', "#{'| --- ' * 6}|"
+    puts '| seconds | transactions a second | median lag | longest | peak MB | load |', "#{'| --- ' * 6}|"
     1.upto(PERIODS) do |period|
       before = @written
       lags = sample

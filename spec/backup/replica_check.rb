@@ -67,7 +67,10 @@ RSpec.describe 'a replica of a real cluster' do
     expect { replica.command('promote', yes: true) }.to raise_error(/last statements are not in the archive/)
     sites::Guard.new(member.config).before_start
     expect { replica.command('promote', yes: true) }.to raise_error(/may still take writes/)
-    demotion.call('d2', %w[db1]) { write('INSERT INTO orders VALUES (2)') }
+    demotion.call('d2', %w[db1]) { write('DO 0') }
+    write('INSERT INTO orders VALUES (2)')
+    expect { replica.command('promote', yes: true) }.to raise_error(/has taken writes since its demotion/)
+    demotion.call('d3', %w[db1]) { write('DO 0') }
     replica.command('promote', yes: true)
     expect_orders '1,2'
     expect { sites::Guard.new(member.config).before_start }.to raise_error(/the replica db4 was promoted/)
@@ -156,7 +159,7 @@ RSpec.describe 'a replica of a real cluster' do
   it 'warns if it is promoted after a failed replay' do
     replica.sql('SET sql_log_bin = 0; DELETE FROM shop.orders')
     write('UPDATE orders SET id = 2')
-    expect(replica.command('promote', force: true, yes: true)['said']).to include(/data may be wrong.*UPDATE shop.orders/)
+    expect(replica.command('promote', force: true, yes: true)['said']).to include(/may be wrong.*UPDATE shop/)
   end
 
   it 'ends a reader that blocks DDL' do

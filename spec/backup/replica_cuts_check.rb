@@ -57,7 +57,7 @@ RSpec.describe 'a replica after a power cut' do
       doubted = replica.problems.key?('data_in_doubt')
       totals["#{doubted ? 'seeded again' : 'continued'} after #{counter || 'a round'}"] += 1
       expect(doubted).to be(false) if rows || !counter
-      expect(replica.follow).to eq([]), -> { "#{replica.problems}\n#{File.readlines('/tmp/replica.log').last(30).join}" }
+      expect(replica.follow).to eq([]), -> { "#{replica.problems}\n#{`tail -n 30 /tmp/replica.log`}" }
       contents = replica.session { |session| ArchivedCluster::BACKUP::Contents.new(session, ArchivedCluster::QUIET) }
       expect(contents.differences(cluster.contents('db1'))).to eq([])
     end

@@ -4,8 +4,8 @@ require 'set'
 require 'puppet'
 %w[fence records takeover].each { |name| require "puppet_x/galera/backup/sites/#{name}" }
 
-# Runs the real Fence, Takeover and Records on a fake repository, in every order of their reads and writes. Each can lose
-# its power at any of these, and then begins again once.
+# Runs the real Fence, Takeover and Records on a fake repository, in every order of their reads and writes. Each can
+# lose its power at any of these, and then begins again once.
 class TwoSites
   SITES = PuppetX::Galera::Backup::Sites
   MEMBERS = %w[db1 db2].freeze

@@ -22,7 +22,8 @@ module Differential
       shared = out.scrub.gsub(OWN, '').gsub(BY_TRANSACTION) { |table| table.gsub(/^INSERT .*\n/, '') }
       lines = shared.gsub(/ TRIGGER .*/) { |text| text.delete('`"') }.lines(chomp: true)
       schema = 'mysql'
-      lines.map { |line| "#{schema = line[/\A(?:USE|CREATE DATABASE) .*?`(.*?)`/, 1] || schema}: #{line}" }.grep_v(/galera_replica/).tally
+      lines.map { |line| "#{schema = line[/\A(?:USE|CREATE DATABASE) .*?`(.*?)`/, 1] || schema}: #{line}" }
+           .grep_v(/galera_replica/).tally
     end
 
     # The lines in which +restored+ agrees with no member.

@@ -77,6 +77,12 @@ module Lab
       expect_all_rows(workload)
     end
 
+    def await_fences(machines)
+      Shell.wait_until('the members to read the repository', seconds: SITE_SECONDS, every: 1) do
+        machines.all? { |machine| machine.try('test', '-e', "/var/lib/galera-archive/#{BACKUP}/fence/always").ok? }
+      end
+    end
+
     def expect_fenced(machines)
       Shell.wait_until('a start to be refused', seconds: SITE_SECONDS, every: 2) do
         machines.any? { |machine| server_journal(machine).include?('this site refuses writes') }
@@ -109,6 +115,7 @@ Lab::Scenario.define 'site-lost', 'a site and its Puppet Server lose power, and 
   with_two_sites do |first, workload|
     workload.keep do
       await_replica(member(4))
+      await_fences(first)
       cut(server.machine, *first)
     end
     follow_site('After the loss of the first site')

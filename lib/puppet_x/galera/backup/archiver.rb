@@ -10,6 +10,7 @@ require_relative 'logs/spool'
 require_relative 'logs/survey'
 require_relative 'logs/uploader'
 require_relative 'logs/worker'
+require_relative 'sites/guard'
 
 module PuppetX
   module Galera
@@ -52,6 +53,7 @@ module PuppetX
             @report.attempt(:upload) { uploader.call(round) }
             @surveys.request(true)
           end
+          watch_fence if @config.fenced?
           loop { break if @stop_reader.wait_readable(step ? 0 : POLL_SECONDS) }
           finish
         end
@@ -62,6 +64,18 @@ module PuppetX
         end
 
         private
+
+        # The first upload creates the repository.
+        def watch_fence
+          guard = Sites::Guard.new(@config)
+          Thread.new do
+            Thread.current.abort_on_exception = true
+            loop do
+              @report.attempt(:fence) { guard.watch { @source.server.status.state_uuid } } if @spool.read('uploaded')
+              Kernel.sleep(ROUND_SECONDS)
+            end
+          end
+        end
 
         # True if there is more to read.
         def step

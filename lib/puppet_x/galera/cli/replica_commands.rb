@@ -78,8 +78,8 @@ module PuppetX
         end
 
         def seed
-          effect = 'the replica restores the newest backup, and restarts with it; the old data is kept unless the new has ' \
-                   'all its transactions'
+          effect = 'the replica restores the newest backup, and restarts with it; the old data is kept unless ' \
+                   'the new has all its transactions'
           return preview(effect) unless @options[:yes]
 
           change { host.state.update('seed_wanted' => true, 'paused' => nil).then { [effect] } }
@@ -108,7 +108,7 @@ module PuppetX
           to = position_in(goal, request)
           return to if to && (to.to_a <=> host['position']) != -1
 
-          raise AdvisedError.new('the replica has passed that position', "'puppet galera restore_copy' can go back to it")
+          raise AdvisedError.new('the replica has passed that position', "'puppet galera restore_copy' can go back")
         end
 
         # nil if it is before the goal's backup.
@@ -116,8 +116,9 @@ module PuppetX
           time = request.time
           backup = goal.route.backup
           return if time ? time < backup.time : request.seqno < backup.seqno
+          return goal.at_time(Backup::Logs::History.milliseconds(time)) if time
 
-          time ? goal.at_time(Backup::Logs::History.milliseconds(time)) : goal.at_seqno(request.seqno, request.statements)
+          goal.at_seqno(request.seqno, request.statements)
         end
 
         def paused_at

@@ -21,13 +21,14 @@ module PuppetX
           @since = {}
         end
 
-        # The server does not show for which lock a session waits, so this ends all that have held one for the whole time.
+        # The server does not show for which lock a session waits, so this ends all that have held one for the whole
+        # time.
         def check
           now = Command.monotonic
           holders = @session.query(WAITING).empty? ? [] : @session.query(HOLDERS).flatten
           @since = holders.to_h { |id| [id, @since.fetch(id, now)] }
           @since.select { |_, time| now > time + PATIENCE_SECONDS }.each_key do |id|
-            Puppet.warning("ending session #{id}, which has held locks while the replay waited for #{PATIENCE_SECONDS} s")
+            Puppet.warning("ending session #{id}, which held locks while the replay waited for #{PATIENCE_SECONDS} s")
             @session.query(format(KILL, id.to_i))
           end
         end

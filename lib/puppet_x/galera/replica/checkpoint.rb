@@ -10,7 +10,8 @@ require_relative 'local_writes'
 module PuppetX
   module Galera
     module Replica
-      # Brings the replica's server to a known state, whatever has interrupted the last replay, and records its position.
+      # Brings the replica's server to a known state, whatever has interrupted the last replay, and records its
+      # position.
       class Checkpoint
         def initialize(host)
           @host = host

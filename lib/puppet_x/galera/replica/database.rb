@@ -74,7 +74,8 @@ module PuppetX
           result.ok? || Client.denied?(result)
         end
 
-        # Its statements are not logged. A replicated statement may have dropped the account, which a restart brings back.
+        # Its statements are not logged. A replicated statement may have dropped the account, which a restart brings
+        # back.
         def session
           restart if Client.denied?(ping)
           Session.new(nil, socket: server.socket, login: login, raw: false, timeout: nil).until_closed do |session|
@@ -90,7 +91,8 @@ module PuppetX
         def prepare_login(directory)
           Durable.write(password_file, SecureRandom.hex(20), mode: 0o600) unless File.exist?(password_file)
           hash = Sql.password_hash(login.password.to_s)
-          files.open(File.join(directory, OptionFiles::LOGIN_FILE), File::WRONLY | File::CREAT) { |file| file.write(<<~SQL) }
+          path = File.join(directory, OptionFiles::LOGIN_FILE)
+          files.open(path, File::WRONLY | File::CREAT) { |file| file.write(<<~SQL) }
             SET sql_log_bin = 0;
             CREATE OR REPLACE USER #{USER}@localhost IDENTIFIED BY PASSWORD #{hash} PASSWORD EXPIRE NEVER;
             GRANT ALL ON *.* TO #{USER}@localhost WITH GRANT OPTION;
@@ -121,7 +123,7 @@ module PuppetX
           result = Command.run('systemctl', verb, @config.service, timeout: Duration::LONGEST)
           return if result.ok?
 
-          raise AdvisedError.new("systemctl #{verb} #{@config.service} has failed", "see 'journalctl -u #{@config.service}'")
+          raise AdvisedError.new("cannot #{verb} the database server", "see 'journalctl -u #{@config.service}'")
         end
       end
     end

@@ -42,7 +42,8 @@ module PuppetX
         # The Logs::Goal from the newest backup that the replica has passed and that logs continue, or nil.
         def own_goal
           uuid, position, seed = @host.state.read.values_at('state_uuid', 'position', 'seed')
-          goal_among(backups.select { |backup| backup.state_uuid == uuid && backup.seqno <= [position.first, seed].max })
+          seqno = [position.first, seed].max
+          goal_among(backups.select { |backup| backup.state_uuid == uuid && backup.seqno <= seqno })
         end
 
         def goal_among(candidates)

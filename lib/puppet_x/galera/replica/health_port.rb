@@ -26,9 +26,10 @@ module PuppetX
         # The replica follows even if its port is taken.
         def serve
           listeners = Socket.tcp_server_sockets(@host.config.replica['health_address'], @host.setting('health_port'))
-          Array.new(THREADS) { Thread.new { Socket.accept_loop(listeners) { |client, _| answer(client) } } }.each(&:join)
+          threads = Array.new(THREADS) { Thread.new { Socket.accept_loop(listeners) { |client, _| answer(client) } } }
+          threads.each(&:join)
         rescue SystemCallError, SocketError => e
-          Puppet.err("cannot open the health port: #{e.message}; change health_port or health_address of galera::replica")
+          Puppet.err("cannot open the health port: #{e.message}; change health_port or health_address")
           Kernel.sleep(RETRY_SECONDS)
           retry
         end
@@ -38,8 +39,8 @@ module PuppetX
         def answer(client)
           request = Timeout.timeout(REQUEST_SECONDS) { client.gets("\r\n\r\n", LONGEST_REQUEST) }.to_s.b
           code, body = response(request[/\A[A-Z]+ ([^\s?]+)/, 1].to_s)
-          client.write("HTTP/1.1 #{code}\r\nContent-Type: text/plain; version=0.0.4\r\nContent-Length: #{body.bytesize}\r\n" \
-                       "Connection: close\r\n\r\n#{body unless request.start_with?('HEAD ')}")
+          client.write("HTTP/1.1 #{code}\r\nContent-Type: text/plain; version=0.0.4\r\nConnection: close\r\n" \
+                       "Content-Length: #{body.bytesize}\r\n\r\n#{body unless request.start_with?('HEAD ')}")
         rescue Timeout::Error, SystemCallError => e
           Puppet.debug("a client of the health port has left: #{e.message}")
         ensure
@@ -82,7 +83,8 @@ module PuppetX
 
         def gauge(name, help, samples)
           metric = "galera_replica_#{name}"
-          lines = samples.compact.map { |labels, value| %(#{metric}{cluster="#{@host.config.cluster}"#{labels}} #{value}\n) }
+          cluster = %(cluster="#{@host.config.cluster}")
+          lines = samples.compact.map { |labels, value| "#{metric}{#{cluster}#{labels}} #{value}\n" }
           "# HELP #{metric} #{help}\n# TYPE #{metric} gauge\n#{lines.join}"
         end
       end

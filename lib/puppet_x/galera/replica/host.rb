@@ -18,7 +18,8 @@ module PuppetX
       #   notes             what the logs lack, by the backup after which they do
       #   paused, seed_wanted, swap, claims, promotion
       #
-      # +activity+ is in memory, so that it can report a full disk: progress, error, obstacle, and whether logs are waiting.
+      # +activity+ is in memory, so that it can report a full disk: progress, error, obstacle, and whether logs are
+      # waiting.
       class Host
         # No galera::backup can have this title.
         CONFIG = '_replica'

@@ -47,7 +47,7 @@ module PuppetX
         # The logs do not show which of them a user has disabled.
         def events(session)
           names = session.query(EVENTS).flatten.map { |name| Plan::Table.printable(name) }
-          "these events are off until you run ALTER EVENT … ENABLE: #{Backup::Logs::Omissions.list(names)}" if names.any?
+          "these events are off until you enable them: #{Backup::Logs::Omissions.list(names)}" if names.any?
         end
       end
     end

@@ -9,7 +9,8 @@ require_relative '../tuning/chosen_sizes'
 module PuppetX
   module Galera
     module Replica
-      # The replica's two option files. The one that makes its server a follower is read last, and a promotion removes it.
+      # The replica's two option files. The one that makes its server a follower is read last, and a promotion removes
+      # it.
       class OptionFiles
         HEADER = '# This file is managed by Puppet (galera::replica).'
         LOCAL_LOG = 'galera-local'

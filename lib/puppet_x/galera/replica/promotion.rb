@@ -15,8 +15,8 @@ module PuppetX
       class Promotion
         # For a repository that was lost with the first site
         PATIENCE_SECONDS = 30
-        UNFENCED = 'if the first site still runs or starts again, both take writes, unless it has `fenced => true` and ' \
-                   'reaches the repository'
+        UNFENCED = 'if the first site still runs or starts again, both take writes, unless it has `fenced => true` ' \
+                   'and reaches the repository'
 
         def initialize(host, force: false)
           @host = host
@@ -64,11 +64,12 @@ module PuppetX
           @force ? [*said, "what the first site committed after #{own_end} is lost", UNFENCED] : said
         end
 
-        # The long part comes first, while the old site can still start.
+        # A delay is given up only after a demotion, and the old site can still start while the replica catches up.
         def claim(id)
-          catch_up_to(@takeover.final_seqno)
+          @takeover.final_seqno
+          catch_up
           @host.state.update('claims' => [*@host['claims'], id])
-          @takeover.claim(id) { |seqno| catch_up_to(seqno) }
+          @takeover.claim(id) { |seqno| check_reached(seqno) }
           []
         end
 
@@ -86,18 +87,21 @@ module PuppetX
         end
 
         def check_data
-          raise AdvisedError.new('the replica has no data yet', "see 'puppet galera replica'") unless @host['state_uuid']
+          raise AdvisedError.new('the replica has no data yet', 'wait for its seed') unless @host['state_uuid']
           return if @force
-          raise AdvisedError.new('the replica is paused', 'resume it, or give up the rest with --force') if @host['paused']
+          raise AdvisedError.new('the replica is paused', 'resume it, or promote it with --force') if @host['paused']
           return unless @host['doubt']
 
           raise AdvisedError.new("the data may be wrong: #{@host['doubt']['text']}", 'wait until it has seeded again')
         end
 
-        def catch_up_to(seqno)
-          catch_up if @host['position'].first < seqno
+        def check_reached(seqno)
           check_data
-          return if @host['position'].first >= seqno
+          return if @host['position'].first == seqno
+
+          if @host['position'].first > seqno
+            raise AdvisedError.new('the cluster has taken writes since its demotion', 'demote it again')
+          end
 
           cause = @host.activity.read.dig('obstacle', 'text') || 'the archive ends there'
           raise AdvisedError.new("the replica has reached #{own_end}, not #{seqno}: #{cause}",

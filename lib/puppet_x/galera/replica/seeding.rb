@@ -45,7 +45,7 @@ module PuppetX
           places = UserData.new(@database.datadir).places
           return if places.empty?
 
-          raise AdvisedError.new("#{@database.datadir} has data of its own: #{Plan::Table.printable(places.join(', '))}",
+          raise AdvisedError.new("#{@database.datadir} has other data: #{Plan::Table.printable(places.join(', '))}",
                                  "'puppet galera replica seed --yes' moves it aside")
         end
 
@@ -53,7 +53,7 @@ module PuppetX
           uuid = @feed.backups.fetch(0).state_uuid
           due = @host.due
           old_enough = @feed.backups.select { |one| one.state_uuid == uuid && (!due || one.time.to_f * 1000 <= due) }
-          raise AdvisedError.new('no backup is as old as the delay', 'wait, or keep backups for longer') if old_enough.empty?
+          raise AdvisedError.new('no backup is as old as the delay', 'keep backups for longer') if old_enough.empty?
 
           goal = @feed.goal_among(old_enough.reject { |backup| @failures.key?(backup.id) })
           goal && useful?(goal) ? goal : raise(no_backup)
@@ -68,7 +68,7 @@ module PuppetX
 
         def no_backup
           AdvisedError.new(['no backup has logs that the replica could follow', *@failures.values.last].join(': '),
-                           "check that galera::backup has 'binlogs => true', and run 'puppet galera backup' for the cluster")
+                           "check that galera::backup has 'binlogs => true', and run 'puppet galera backup'")
         end
 
         def prepare(step)

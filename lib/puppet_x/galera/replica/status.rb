@@ -15,6 +15,8 @@ module PuppetX
                        'cannot_follow' => 'warning', 'replica_behind' => 'warning', 'source_silent' => 'warning',
                        'replica_paused' => 'warning', 'data_kept' => 'warning', 'logs_incomplete' => 'warning' }.freeze
         SEEDS_AGAIN = 'the replica seeds again as soon as a backup allows it'
+        SEED = "after the next backup, run 'puppet galera replica seed'"
+        RESUME = "run 'puppet galera replica resume'"
 
         def initialize(host)
           @host = host
@@ -56,7 +58,8 @@ module PuppetX
         def of_services
           error = @activity['error']
           down = @state['state_uuid'] && !@host.database.answers?
-          [(problem('service_down', 'galera-replica is not running', journal('galera-replica')) unless Lock.held?('service')),
+          runs = Lock.held?('service')
+          [(problem('service_down', 'galera-replica is not running', journal('galera-replica')) unless runs),
            (problem('server_down', 'the database server does not answer', journal(@host.config.service)) if down),
            (problem('round_failed', error['text'], error['next'] || journal('galera-replica')) if error)]
         end
@@ -76,11 +79,11 @@ module PuppetX
           notes = @state['notes'].values.flatten.uniq
           [(problem('data_in_doubt', "the data may be wrong: #{doubt}", SEEDS_AGAIN) if doubt),
            (problem('cannot_follow', obstacle['text'], SEEDS_AGAIN) if obstacle),
-           *notes.map { |note| problem('logs_incomplete', note, "after the next backup, run 'puppet galera replica seed'") }]
+           *notes.map { |note| problem('logs_incomplete', note, SEED) }]
         end
 
         def of_lag
-          return [problem('replica_paused', 'it applies nothing', "run 'puppet galera replica resume'")] if @state['paused']
+          return [problem('replica_paused', 'it applies nothing', RESUME)] if @state['paused']
           return [] unless late?
 
           if @activity.values_at('logs_waiting', 'error', 'obstacle').any? || @state['doubt']

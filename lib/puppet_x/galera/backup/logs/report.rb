@@ -11,7 +11,7 @@ module PuppetX
         class Report
           BOOT_ID = '/proc/sys/kernel/random/boot_id'
           # Of several errors, the status shows the first in this order.
-          ACTIVITIES = %i[spool server collect upload marker survey].freeze
+          ACTIVITIES = %i[spool server collect upload fence marker survey].freeze
 
           def initialize(name, file: Background::StatusFile.new("archive-#{name}"))
             @file = file

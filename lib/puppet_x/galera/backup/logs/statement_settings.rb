@@ -17,7 +17,8 @@ module PuppetX
 
           # The server's present values of all that this class may change, as assignments.
           def self.current(session)
-            rows = session.query("SHOW GLOBAL VARIABLES WHERE Variable_name IN ('#{[PRIVILEGES, *NAMES].join("', '")}')")
+            names = [PRIVILEGES, *NAMES].join("', '")
+            rows = session.query("SHOW GLOBAL VARIABLES WHERE Variable_name IN ('#{names}')")
             rows.map { |name, value| value&.match?(/\A\d+\z/) ? "#{name} = #{value}" : "#{name} = '#{value}'" }
           end
 

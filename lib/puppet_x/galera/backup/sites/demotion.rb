@@ -26,7 +26,7 @@ module PuppetX
           # Yields when nothing here speaks against the stop.
           def call(id, members, fence = Guard.new(@config).fence)
             unless @config.replicas?
-              raise Error.new("galera::backup '#{@config.name}' has no replicas", "set 'replicas => true', and run the agents")
+              raise Error.new("galera::backup '#{@config.name}' has no replicas", "set 'replicas => true'")
             end
 
             Repository.new(@config).check_present
@@ -82,14 +82,14 @@ module PuppetX
           end
 
           def lost_log
-            Error.new("the archiver has not read this member's present log", 'start the cluster, and demote it a minute later')
+            Error.new("the archiver has not read the present log", 'start the cluster, and demote it again')
           end
 
           def wait_for(what)
             @progress.call("waiting for #{what}")
             deadline = Command.monotonic + PATIENCE_SECONDS
             until yield
-              raise Error.new("gave up waiting for #{what}", "see 'puppet galera status'") if Command.monotonic > deadline
+              raise Error.new("gave up waiting for #{what}", 'check the status') if Command.monotonic > deadline
 
               Kernel.sleep(POLL_SECONDS)
             end

@@ -35,7 +35,8 @@ module PuppetX
             demotions.each { |id| @marks.delete(id) }
           end
 
-          # Yields the record of a promotion, and then raises. Starts depend on the repository only after it was read once.
+          # Yields the record of a promotion, and then raises. Starts depend on the repository only after it was read
+          # once.
           def watch
             promotion = @records.current.find { |record| record['kind'] == 'promoted' }
             @marks.add(ALWAYS)
@@ -49,8 +50,8 @@ module PuppetX
 
           def closed(promotion)
             Closed.new("this site refuses writes, because the replica #{promotion['host']} was promoted",
-                       'make it a replica of the new site (docs/second-site.md). To undo the promotion and give up its ' \
-                       "writes, stop that server for good, and delete #{@records.place}")
+                       'make it a replica of the new site (docs/second-site.md). To undo the promotion and give up ' \
+                       "its writes, stop that server for good, and delete #{@records.place}")
           end
         end
       end

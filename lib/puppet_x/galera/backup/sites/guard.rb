@@ -34,16 +34,16 @@ module PuppetX
           rescue Error => e
             raise if e.is_a?(Fence::Closed)
 
-            Puppet.err("failed to check whether a replica was promoted, so the server waits: #{e.message}. If you are " \
-                       "sure that none was, run 'rm -r #{@marks.directory}'")
+            Puppet.err("failed to check whether a replica was promoted, so the server waits: #{e.message}. If you " \
+                       "are sure that none was, run 'rm -r #{@marks.directory}'")
             Kernel.sleep(RETRY_SECONDS)
             retry
           end
 
-          # +state_uuid+: of the running server, or nil.
-          def watch(state_uuid)
+          # The block returns the state UUID of the running server, or nil.
+          def watch
             fence.watch do |promotion|
-              next unless promotion['state_uuid'] == state_uuid
+              next unless promotion['state_uuid'] == yield
 
               result = Command.run('systemctl', 'stop', '--no-block', @config.service)
               raise Error, "cannot stop #{@config.service} after a promotion: #{result.complaint}" unless result.ok?

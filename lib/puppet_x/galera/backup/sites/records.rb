@@ -14,8 +14,8 @@ module PuppetX
         #   promoted    it does
         #   withdrawn   the demotion or promotion ID no longer counts
         #
-        # Each side writes before it lists, so of a member that starts and a replica that is promoted, at least one sees the
-        # other. All files are in one folder, because a write to it also ends an NFS client's cached listing.
+        # Each side writes before it lists, so of a member that starts and a replica that is promoted, at least one sees
+        # the other. All files are in one folder, because a write to it also ends an NFS client's cached listing.
         class Records
           FOLDER = 'sites'
           NAME = %r{\Asites/(demoted|promoting|promoted|withdrawn)_([\h-]+)_[^/]+\.json\z}.freeze
@@ -31,13 +31,15 @@ module PuppetX
           def add(kind, id, fields = {})
             @repository.check_present
             record = fields.merge('kind' => kind, 'id' => id, 'host' => host)
-            @repository.write("#{FOLDER}/#{kind}_#{id}_#{host.gsub(/[^\w.-]/, '-')[0, 150]}.json", JSON.generate(record))
+            name = [kind, id, host.gsub(/[^\w.-]/, '-')[0, 150]].join('_')
+            @repository.write("#{FOLDER}/#{name}.json", JSON.generate(record))
           end
 
           # Those that were not withdrawn
           def current
             @repository.check_present
-            withdrawals, others = @repository.list(FOLDER).keys.grep(NAME).partition { |path| path[NAME, 1] == 'withdrawn' }
+            all = @repository.list(FOLDER).keys.grep(NAME)
+            withdrawals, others = all.partition { |path| path[NAME, 1] == 'withdrawn' }
             withdrawn = withdrawals.map { |path| path[NAME, 2] }
             paths = others.reject { |path| withdrawn.include?(path[NAME, 2]) }
             texts = @repository.read_all(paths)

@@ -19,13 +19,14 @@ module PuppetX
             rival = promotions.find { |record| record['host'] != @records.host || record['kind'] == 'promoted' }
             raise Error.new("the replica #{rival['host']} was promoted already", 'follow that site instead') if rival
 
-            whole = demoted.group_by { |record| record['id'] }.values.find { |records| whole?(records) }
-            raise Error.new('the first site may still take writes', "run 'puppet galera demote' there") unless whole
+            whole = demoted.group_by { |record| record['id'] }.values.select { |records| whole?(records) }
+            raise Error.new('the cluster may still take writes', "run 'puppet galera demote' there") if whole.empty?
 
-            last_of(whole)
+            last_of(whole.flatten)
           end
 
-          # Keeps the demoted cluster from starting. The block gets #final_seqno, and must raise unless the replica has that.
+          # Keeps the demoted cluster from starting. The block gets #final_seqno, and must raise unless the replica has
+          # that.
           def claim(id)
             @records.add('promoting', id)
             yield final_seqno
