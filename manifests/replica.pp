@@ -129,7 +129,15 @@ class galera::replica (
     $all_packages.each |$index, $package| {
       galera::shared_resource('package', $package, { 'ensure' => 'installed', 'require' => if $index > 0 { Package[$all_packages[0]] } })
     }
-    galera::shared_resource('service', $service_name, { 'enable' => true, 'require' => Package[$all_packages[0]] })
+
+    # Only galera-replica starts and stops it.
+    exec { "enable ${service_name} for galera-replica":
+      command => "systemctl enable ${service_name}",
+      unless  => "systemctl is-enabled ${service_name}",
+      path    => ['/usr/bin', '/bin'],
+      require => Package[$all_packages[0]],
+    }
+
     [$libexec, $dropins].each |$directory| {
       galera::shared_resource('file', $directory, { 'ensure' => 'directory', 'owner' => 'root', 'group' => 'root', 'mode' => '0755' })
     }

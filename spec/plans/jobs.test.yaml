@@ -70,6 +70,14 @@ tests:
     - at: 11m
       expect: [*second_is_refused, '$jobs == {}']
 
+  a demotion needs all members, and can be repeated while the cluster stops:
+    - *formed
+    - send: { job_requests: { <<: *job, task: demote, silent: [db2] } }
+      refused: db2 cannot take part
+    - send: { stop_requests: true }
+    - send: { job_requests: { <<: *job, task: demote, unavailable: [db1, db2, db3] } }
+      expect: $jobs['demote'].members == ['db1', 'db2', 'db3']
+
   a comparison needs two members, and a restore needs all:
     - *formed
     - send: { job_requests: { <<: *job, task: compare, unavailable: [db1, db2] } }

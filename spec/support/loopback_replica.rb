@@ -47,7 +47,7 @@ class LoopbackReplica
   def initialize(**settings)
     File.write('/usr/local/bin/systemctl', FAKE_SYSTEMCTL, perm: 0o755)
     File.write('/etc/replica.cnf', OPTIONS)
-    run("mkdir -p #{DISK}; truncate -s 8G #{DISK}.img; mkfs.ext4 -qF -J size=16 -E nodiscard #{DISK}.img")
+    run("mkdir -p #{DISK}; cp --sparse=always /opt/rspec/blank.img #{DISK}.img")
     mount
     run("mkdir #{DISK}/options #{DISK}/state; ln -sfn #{DISK}/state #{REPLICA::Host::DIRECTORY}; sync -f #{DISK}")
     declare(**settings)

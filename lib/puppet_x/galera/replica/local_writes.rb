@@ -38,9 +38,19 @@ module PuppetX
 
         private
 
+        # A crash recovery logs the replicated DDL that it completes, with the thread id 0.
+        def recovered?(group, file)
+          return false unless group.standalone
+
+          events = group.read(file)
+          events.unpack1("@#{events.unpack1('@9V').to_i + Backup::Logs::Binlog::HEADER}V").eql?(0)
+        end
+
         def find_in(file)
           Backup::Logs::Binlog.new(file, details: true).each_group do |group|
-            return Backup::Logs::StatementText.of_group(group)[0, 200] unless HARMLESS.match?(group.query.to_s.b)
+            next if HARMLESS.match?(group.query.to_s.b) || recovered?(group, file)
+
+            return Backup::Logs::StatementText.of_group(group)[0, 200]
           end
           nil
         end
