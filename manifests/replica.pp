@@ -105,7 +105,14 @@ class galera::replica (
   }
 
   if $ensure == 'absent' {
-    service { 'galera-replica.service':
+    $unannounced = '/var/lib/galera-replica/unannounced'
+
+    exec { 'keep galera-replica until the repository has its promotion':
+      command  => "echo 'The old site is not fenced yet: see puppet galera replica. If it is gone for good, delete ${unannounced}'; false",
+      onlyif   => "test -e ${unannounced}",
+      provider => shell,
+    }
+    -> service { 'galera-replica.service':
       ensure => stopped,
       enable => false,
     }
@@ -128,14 +135,6 @@ class galera::replica (
     }.unique
     $all_packages.each |$index, $package| {
       galera::shared_resource('package', $package, { 'ensure' => 'installed', 'require' => if $index > 0 { Package[$all_packages[0]] } })
-    }
-
-    # Only galera-replica starts and stops it.
-    exec { "enable ${service_name} for galera-replica":
-      command => "systemctl enable ${service_name}",
-      unless  => "systemctl is-enabled ${service_name}",
-      path    => ['/usr/bin', '/bin'],
-      require => Package[$all_packages[0]],
     }
 
     [$libexec, $dropins].each |$directory| {

@@ -76,6 +76,40 @@ RSpec.describe 'a replica of a real cluster' do
     expect { sites::Guard.new(member.config).before_start }.to raise_error(/the replica db4 was promoted/)
   end
 
+  it 'withdraws a demotion later if the member was started without the repository' do
+    member = cluster.members['db1']
+    guard = sites::Guard.new(member.config, marks = sites::Marks.new('overridden'))
+    guard.fence.demote('d1', %w[db1]) { { 'state_uuid' => member.state.state_uuid, 'seqno' => 1, 'statements' => 0 } }
+    File.rename('/srv/backups', '/srv/away')
+    expect(Puppet).to receive(:err).with(/both sites would take writes.*touch /) { marks.add('override') }
+    guard.before_start
+    File.rename('/srv/away', '/srv/backups')
+    guard.watch { member.state.state_uuid }
+    expect(marks.to_a).to eq([])
+    expect { replica.command('promote') }.to raise_error(/may still take writes/)
+  end
+
+  it 'stops a fenced member that still runs when it is promoted' do
+    member = cluster.members['db1']
+    allow(member.config).to receive_messages(fenced?: true)
+    guard = sites::Guard.new(member.config, sites::Marks.new('fenced'))
+    guard.watch { member.state.state_uuid }
+    replica.command('promote', force: true, yes: true)
+    expect(guard).to receive(:stop_server)
+    expect { guard.watch { member.state.state_uuid } }.to raise_error(/db4 was promoted/)
+  end
+
+  it 'gives out no number twice if a reservation is uploaded after its rows' do
+    cluster.sql('CREATE SEQUENCE s INCREMENT BY 0 CACHE 100')
+    cluster.sql('BEGIN; INSERT INTO orders VALUES (1 + 0 * NEXTVAL(s)); ROLLBACK', on: 'db2', force: true)
+    used = cluster.sql('SELECT MAX(NEXTVAL(s)) FROM seq_1_to_20', on: 'db2').to_i
+    cluster.archive(['db1'])
+    replica.follow
+    cluster.members['db2'].archive
+    replica.command('promote', force: true, yes: true)
+    expect(replica.sql('SELECT NEXTVAL(shop.s)').to_i).to be > used
+  end
+
   it 'still has a dropped table with a delay, and advances to just before the DROP' do
     replica.declare(delay: 3600)
     write('INSERT INTO orders VALUES (2); CREATE TABLE other (id INT PRIMARY KEY); DROP TABLE orders')

@@ -19,7 +19,8 @@ class LoopbackReplica
       show*replica.service) echo "ExecStart={ argv[]=$server ; ignore_errors=no }" ;;
       'stop replica') ! runs || kill "$(cat /run/replica.pid)"; flock /run/replica.lock true ;;
       'kill replica') ! runs || kill -9 "$(cat /run/replica.pid)"; flock /run/replica.lock true ;;
-      'try-restart replica') ! runs || { $0 stop replica; $0 start replica; } ;;
+      'enable replica') ;;
+      'restart replica') $0 stop replica; $0 start replica ;;
       'start replica')
         if runs || [ -e #{REPLICA::Swap::BARRIER} ]; then exit; fi
         exec 9>/run/replica.lock && flock 9

@@ -53,7 +53,7 @@ module PuppetX
             @report.attempt(:upload) { uploader.call(round) }
             @surveys.request(true)
           end
-          watch_fence if @config.fenced?
+          watch_fence if @config.replicas?
           loop { break if @stop_reader.wait_readable(step ? 0 : POLL_SECONDS) }
           finish
         end

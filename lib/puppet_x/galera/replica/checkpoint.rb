@@ -54,6 +54,8 @@ module PuppetX
           end
           return unless status || Dir.glob('relay.*', base: @database.datadir).any?
 
+          error = status&.at(Backup::Logs::Applier::ERROR).to_i
+          @host.doubt("a statement has failed with error #{error}", keep: false) if @host['exposed'] && error.positive?
           session.query('RESET SLAVE ALL')
           @database.remove_files('relay.*')
         end

@@ -44,7 +44,7 @@ module PuppetX
         # Returns whether a running server needs a restart.
         def configure(following:)
           FileUtils.mkdir_p(@directory, mode: 0o700)
-          changed = option_files.write_own(server)
+          changed = option_files.write_own(server, listen: following)
           @server = nil
           files.make_directory(datadir) unless File.directory?(datadir)
           following && (option_files.write_following(datadir) || changed)
@@ -61,12 +61,16 @@ module PuppetX
           systemctl('start')
         end
 
+        def enable
+          systemctl('enable')
+        end
+
         def stop
           systemctl('stop')
         end
 
         def restart
-          systemctl('try-restart')
+          systemctl('restart')
         end
 
         def answers?

@@ -32,8 +32,7 @@ module PuppetX
           goal = proved(from.position) or return false
           wanted = yield goal
           to = within_step(goal.route, from.position, wanted)
-          @host.activity.update('logs_waiting' => true) if to > from.position
-          apply(Step.new(@feed, goal, from, to)) if to > from.position
+          to > from.position ? apply(Step.new(@feed, goal, from, to)) : complete(goal, from.position)
           note_obstacle(goal)
           to < wanted && !@host['doubt']
         end
@@ -63,7 +62,19 @@ module PuppetX
           last && last.to < wanted.seqno ? Backup::Logs::Position.new(last.to, 0) : wanted
         end
 
+        # The server finishes the rows of an interrupted step by itself, and members upload reservations at other times.
+        def complete(goal, position)
+          return if goal.equal?(@completed)
+
+          @database.session do |session|
+            Backup::Logs::Sequences.new(session, goal.history, position, []).advance(position) { nil }
+          end
+          @host.state.update('time' => goal.time_of(position)) if position >= goal.route.origin
+          @completed = goal
+        end
+
         def apply(step)
+          @host.activity.update('logs_waiting' => true)
           Disk.check(@database.datadir)
           time = step.time
           notes = @host['notes'].merge(step.backup.id => step.notes).reject { |_, list| list.empty? }
@@ -77,8 +88,8 @@ module PuppetX
         rescue Backup::Logs::LegReader::Forked
           @host.doubt('the archive now has another transaction at its position', keep: true)
         rescue Backup::Logs::Replay::Failed => e
-          @checkpoint.call
           @host.doubt(e.text, keep: false)
+          @checkpoint.call
         end
 
         # MariaDB does not log INSTALL and UNINSTALL.

@@ -25,6 +25,8 @@ module PuppetX
         CONFIG = '_replica'
         DIRECTORY = '/var/lib/galera-replica'
         RUN_DIRECTORY = '/run/galera-replica'
+        # Exists until the repository has the record of the promotion. Puppet does not remove the service before that.
+        UNANNOUNCED = File.join(DIRECTORY, 'unannounced')
         INTERRUPTED = 'the server ended while it applied DDL or other statements'
         # Another member's upload may close a gap.
         GAP_SECONDS = 120

@@ -30,14 +30,15 @@ module PuppetX
           @following = File.join(File.dirname(@own), 'zzz-galera-following.cnf')
         end
 
-        def write_own(server)
+        # +listen+: false while the server has other data than the cluster's.
+        def write_own(server, listen:)
           sizes = Tuning::ChosenSizes.new(@directory, server)
           sizes.choose(Tuning::Capacity.new(@config.service, server.datadir))
           given = @config.replica.fetch('options').flat_map do |section, settings|
             ["[#{section}]", *settings.map { |name, value| line(name, value) }]
           end
           chosen = sizes.for_option_file.map { |name, value| "loose_#{name} = #{value}" }
-          write(@own, ['bind_address = 0.0.0.0', *chosen, *given])
+          write(@own, [('bind_address = 0.0.0.0' if listen), *chosen, *given].compact)
         end
 
         def write_following(datadir)

@@ -15,8 +15,8 @@ module PuppetX
       class Promotion
         # For a repository that was lost with the first site
         PATIENCE_SECONDS = 30
-        UNFENCED = 'if the first site still runs or starts again, both take writes, unless it has `fenced => true` ' \
-                   'and reaches the repository'
+        UNFENCED = 'the first site stops and stays down if it has `fenced => true` and reaches the repository; ' \
+                   'otherwise both sites can take writes'
 
         def initialize(host, force: false)
           @host = host
@@ -56,10 +56,13 @@ module PuppetX
         private
 
         def decide
-          Checkpoint.new(@host).call if @host['state_uuid']
           check_data
+          @host.database.start
+          Checkpoint.new(@host).call
           id = SecureRandom.hex(8)
           said = @force ? catch_up_if_possible : claim(id)
+          @host.database.session { |session| session.query('FLUSH LOCAL ENGINE LOGS') }
+          Durable.write(Host::UNANNOUNCED, '')
           @host.note_promotion('id' => id)
           @force ? [*said, "what the first site committed after #{own_end} is lost", UNFENCED] : said
         end
@@ -80,10 +83,10 @@ module PuppetX
         end
 
         def announce
-          return if @host['promotion']['announced']
+          return unless File.exist?(Host::UNANNOUNCED)
 
           promptly { @takeover.announce(@host['promotion']['id']) }
-          @host.note_promotion('announced' => true)
+          Durable.unlink(Host::UNANNOUNCED)
         end
 
         def check_data

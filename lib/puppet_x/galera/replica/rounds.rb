@@ -56,8 +56,8 @@ module PuppetX
 
         def configure
           database = @host.database
-          if database.configure(following: !@host['state_uuid'].nil?) && database.answers?
-            Checkpoint.new(@host).call
+          if database.configure(following: !@host['state_uuid'].nil?)
+            Checkpoint.new(@host).call if database.answers?
             database.restart
           end
           Follower.new(@host, @feed)

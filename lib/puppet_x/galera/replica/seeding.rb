@@ -12,6 +12,9 @@ module PuppetX
     module Replica
       # Restores new data beside the replica's own, which serves until the swap. That is the replica's only repair.
       class Seeding
+        # A job that keeps writing to the replica must not fill its disk.
+        MOST_COPIES = 2
+
         def initialize(host, feed)
           @host = host
           @feed = feed
@@ -24,7 +27,7 @@ module PuppetX
         end
 
         def call
-          check_vacant unless @host['state_uuid'] || @host['seed_wanted']
+          (@host['state_uuid'] ? check_copies : check_vacant) unless @host['seed_wanted']
           @feed.refresh
           goal = choose
           step = Step.new(@feed, goal, nil, @feed.end_of(goal, @host.due))
@@ -41,6 +44,12 @@ module PuppetX
           @host['doubt'] || @host.lasting_obstacle
         end
 
+        def check_copies
+          return unless reason&.fetch('keep') && @database.workspace.old_data.size >= MOST_COPIES
+
+          raise AdvisedError.new('a seed would keep yet another copy of the data', 'delete the earlier ones')
+        end
+
         def check_vacant
           places = UserData.new(@database.datadir).places
           return if places.empty?
@@ -53,7 +62,7 @@ module PuppetX
           uuid = @feed.backups.fetch(0).state_uuid
           due = @host.due
           old_enough = @feed.backups.select { |one| one.state_uuid == uuid && (!due || one.time.to_f * 1000 <= due) }
-          raise AdvisedError.new('no backup is as old as the delay', 'keep backups for longer') if old_enough.empty?
+          raise AdvisedError.new('no backup is as old as the delay', 'wait until one is') if old_enough.empty?
 
           goal = @feed.goal_among(old_enough.reject { |backup| @failures.key?(backup.id) })
           goal && useful?(goal) ? goal : raise(no_backup)
@@ -81,9 +90,11 @@ module PuppetX
             SystemTables.new(workspace.staging).record_version(workspace.files)
             @database.prepare_login(workspace.staging)
           end
-        rescue Backup::Logs::Replay::Failed, Backup::Damaged => e
-          unusable = e.is_a?(Backup::Damaged) ? [step.backup] : @feed.backups.reject { |one| one.id > step.backup.id }
-          unusable.each { |backup| @failures[backup.id] = e.text }
+        rescue Backup::Damaged => e
+          @failures[step.backup.id] = "#{e.message} ('puppet galera replica seed --yes' tries again)"
+          raise no_backup
+        rescue Backup::Logs::Replay::Failed => e
+          @feed.backups.each { |backup| @failures[backup.id] = e.text if backup.id <= step.backup.id }
           raise no_backup
         end
 

@@ -65,7 +65,7 @@ module PuppetX
         end
 
         def of_promotion
-          return [] if @state.dig('promotion', 'announced')
+          return [] unless File.exist?(Host::UNANNOUNCED)
 
           [problem('promotion_unannounced', 'the repository has no record of the promotion, so the old site can start',
                    'keep that site off, and give this node write access to the repository')]

@@ -32,14 +32,27 @@ module PuppetX
           move_in if journal['stage'] == 'emptied'
           @database.configure(following: true)
           Durable.unlink(BARRIER)
-          @database.start
+          start
           old = journal['old']
           @database.files.remove_directory(old) unless journal['keep'] || LocalWrites.new(@database.files, old).find
-          @host.activity.update('obstacle' => nil)
-          @host.state.write(journal['fields'])
+          conclude
         end
 
         private
+
+        # If that fails, the old data is kept, and the way is free for another seed.
+        def start
+          @database.enable
+          @database.start
+        rescue AdvisedError
+          conclude
+          raise
+        end
+
+        def conclude
+          @host.activity.update('obstacle' => nil)
+          @host.state.write(journal['fields'])
+        end
 
         def journal
           @host['swap']

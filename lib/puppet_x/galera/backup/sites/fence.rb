@@ -11,8 +11,9 @@ module PuppetX
           # A replica takes the writes now.
           class Closed < Error; end
 
-          # The mark of `fenced => true`. All others are the ids of demotions.
+          # The marks of `fenced => true`, and of an operator who cannot wait. All others are the ids of demotions.
           ALWAYS = 'always'
+          OVERRIDE = 'override'
 
           def initialize(records, marks)
             @records = records
@@ -25,14 +26,18 @@ module PuppetX
             yield.tap { |position| @records.add('demoted', id, position.merge('members' => members)) }
           end
 
+          def demotions
+            @marks.to_a - [ALWAYS, OVERRIDE]
+          end
+
           # Raises unless the server may start.
           def pass
-            demotions = @marks.to_a - [ALWAYS]
-            demotions.each { |id| @records.add('withdrawn', id) }
+            ids = demotions
+            ids.each { |id| @records.add('withdrawn', id) }
             promotion = @records.current.find { |record| record['kind'] != 'demoted' }
             raise closed(promotion) if promotion
 
-            demotions.each { |id| @marks.delete(id) }
+            ids.each { |id| @marks.delete(id) }
           end
 
           # Yields the record of a promotion, and then raises. Starts depend on the repository only after it was read

@@ -31,23 +31,41 @@ module PuppetX
           def before_start
             @marks.delete(Fence::ALWAYS) unless @config.fenced?
             fence.pass if @marks.to_a.any?
+            @marks.delete(Fence::OVERRIDE)
           rescue Error => e
             raise if e.is_a?(Fence::Closed)
+            return if @marks.to_a.include?(Fence::OVERRIDE)
 
-            Puppet.err("failed to check whether a replica was promoted, so the server waits: #{e.message}. If you " \
-                       "are sure that none was, run 'rm -r #{@marks.directory}'")
+            Puppet.err("failed to check whether a replica was promoted, so the server waits: #{e.message}. #{way_out}")
             Kernel.sleep(RETRY_SECONDS)
             retry
           end
 
           # The block returns the state UUID of the running server, or nil.
           def watch
-            fence.watch do |promotion|
-              next unless promotion['state_uuid'] == yield
+            pass_late if fence.demotions.any? && yield
+            fence.watch { |promotion| stop_server if promotion['state_uuid'] == yield } if @config.fenced?
+            @marks.delete(Fence::OVERRIDE) if fence.demotions.empty?
+          end
 
-              result = Command.run('systemctl', 'stop', '--no-block', @config.service)
-              raise Error, "cannot stop #{@config.service} after a promotion: #{result.complaint}" unless result.ok?
-            end
+          private
+
+          def way_out
+            risk = ' or will be (it would need no --force, and both sites would take writes)' if fence.demotions.any?
+            "If you are sure that none was#{risk}, run 'touch #{File.join(@marks.directory, Fence::OVERRIDE)}'"
+          end
+
+          # For a demoted member that was started by the override
+          def pass_late
+            fence.pass
+          rescue Fence::Closed
+            stop_server
+            raise
+          end
+
+          def stop_server
+            result = Command.run('systemctl', 'stop', '--no-block', @config.service)
+            raise Error, "cannot stop #{@config.service} after a promotion: #{result.complaint}" unless result.ok?
           end
         end
       end
