@@ -188,6 +188,22 @@ RSpec.describe PuppetX::Galera::Backup::RehearsalRun do
       expect(reported_problem).to match(/DROP TABLE `orders`,`missing`: ERROR 1051/)
     end
 
+    it 'reports a sequence whose reserved numbers the replay has missed' do
+      allow_any_instance_of(logs::Sequences).to receive(:advance)
+      cluster.sql('CREATE SEQUENCE s INCREMENT BY 0')
+      cluster.sql('INSERT INTO orders VALUES (1, NEXTVAL(s)); INSERT INTO orders VALUES (2, NEXTVAL(s))', force: true)
+      cluster.back_up
+      cluster.archive
+      expect(reported_problem).to match(/`shop`.`s` would give out used numbers again/)
+    end
+
+    it 'reports the privileges that the replay has given to a definer' do
+      stub_const("#{logs}::StatementSettings::ROUTINE", /(?!)/)
+      cluster.sql('CREATE USER definer_only; CREATE DEFINER = definer_only PROCEDURE report () DO 1')
+      next_backup
+      expect(reported_problem).to include('definer_only')
+    end
+
     it 'reports deleted logs' do
       allow_any_instance_of(logs::DataFiles).to receive(:include?).and_return(true)
       next_backup
