@@ -33,10 +33,10 @@ class ArchivedCluster
     end
 
     # Begins with the current log.
-    def use(repository)
+    def use(repository, settings = {})
       @config = BACKUP::Config.new('name' => 'nightly', 'cluster' => 'c1', 'member' => @name, 'verify' => false,
                                    'repository' => repository, 'key' => 'sixteen letters!', 'binlogs' => true,
-                                   'rehearse_every' => 1)
+                                   'rehearse_every' => 1, **settings)
       FileUtils.rm_rf("/var/lib/spool-#{@name}")
       @spool = LOGS::Spool.new('nightly', directory: "/var/lib/spool-#{@name}")
       @report = LOGS::Report.new(@name == 'db1' ? 'nightly' : @name)
@@ -65,11 +65,11 @@ class ArchivedCluster
   end
 
   # An empty schema `shop`, and an empty repository
-  def reset
+  def reset(location = '/srv/backups', settings = {})
     sql("DROP DATABASE IF EXISTS shop; CREATE DATABASE shop; DELETE FROM #{BACKUP::Tables::REPOSITORIES}", schema: nil)
     FileUtils.rm_rf('/srv/backups')
     everywhere('FLUSH LOCAL BINARY LOGS')
-    members.each_value { |member| member.use('/srv/backups') }
+    members.each_value { |member| member.use(location, settings) }
     @repository = BACKUP::Repository.new(members['db1'].config)
     mark
   end

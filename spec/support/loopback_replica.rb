@@ -55,13 +55,13 @@ class LoopbackReplica
   end
 
   # As after an agent run, which restarts the service
-  def declare(key: 'sixteen letters!', **settings)
+  def declare(key: 'sixteen letters!', storage: { repository: '/srv/backups' }, **settings)
     own = { delay: 0, max_lag: 300, skip_local_ddl: false, health_port: 9201, health_address: '127.0.0.1', options: {},
             option_directory: "#{DISK}/options", **settings }
     FileUtils.mkdir_p(ArchivedCluster::BACKUP::Config::DIRECTORY)
     File.write(ArchivedCluster::BACKUP::Config.path(REPLICA::Host::CONFIG),
                JSON.generate({ name: REPLICA::Host::CONFIG, cluster: 'c1', member: 'db4', service: 'replica',
-                               repository: '/srv/backups', key: key, replica: own }))
+                               key: key, replica: own, **storage }))
     @host = REPLICA::Host.load
   end
 

@@ -132,3 +132,17 @@ Lab::Scenario.define 'site-lost', 'a site and its Puppet Server lose power, and 
     expect_fenced(first)
   end
 end
+
+Lab::Scenario.define 'site-restored', 'the cluster is restored: the replica follows, and keeps its data' do
+  with_two_sites do |first, workload|
+    workload.keep { await_replica(member(4)) }
+    planned('restore', '--yes')
+    as_root(first.first, 'CREATE DATABASE later; CREATE TABLE later.one (id INT PRIMARY KEY) SELECT 1 AS id')
+    Lab::Shell.wait_until('db4 to have the restored data', seconds: Lab::Scenario::SITE_SECONDS, every: 3) do
+      Lab::Status.query(member(4), 'SELECT id FROM later.one').to_i == 1
+    end
+    expect as_root(member(4), 'SHOW DATABASES') == as_root(first.first, 'SHOW DATABASES'), 'db4 has other schemas'
+    status = member(4).try(*member(4).puppet, 'galera', 'replica').out
+    expect status.include?('[data_kept]'), "the replica says: #{status}"
+  end
+end

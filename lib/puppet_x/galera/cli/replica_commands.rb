@@ -71,18 +71,21 @@ module PuppetX
         end
 
         def resume
-          effect = 'the replica follows again, and applies all that is older than its delay'
-          return preview(effect) unless @options[:yes]
-
-          change { host.state.update('paused' => nil).then { [effect] } }
+          ask_service('the replica follows again, and applies all that is older than its delay', { 'paused' => nil })
         end
 
         def seed
-          effect = 'the replica restores the newest backup, and restarts with it; the old data is kept unless ' \
-                   'the new has all its transactions'
+          ask_service('the replica restores the newest backup, and restarts with it; the old data is kept unless ' \
+                      'the new has all its transactions', { 'seed_wanted' => true, 'paused' => nil })
+        end
+
+        def ask_service(effect, fields)
           return preview(effect) unless @options[:yes]
 
-          change { host.state.update('seed_wanted' => true, 'paused' => nil).then { [effect] } }
+          change do
+            host.state.update(fields)
+            [effect]
+          end
         end
 
         def advance

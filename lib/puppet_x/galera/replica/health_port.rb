@@ -25,8 +25,8 @@ module PuppetX
 
         # The replica follows even if its port is taken.
         def serve
-          listeners = Socket.tcp_server_sockets(@host.config.replica['health_address'], @host.setting('health_port'))
-          threads = Array.new(THREADS) { Thread.new { Socket.accept_loop(listeners) { |client, _| answer(client) } } }
+          sockets = Socket.tcp_server_sockets(@host.config.replica['health_address'], @host.setting('health_port'))
+          threads = Array.new(THREADS) { Thread.new { Socket.accept_loop(*sockets) { |client, _| answer(client) } } }
           threads.each(&:join)
         rescue SystemCallError, SocketError => e
           Puppet.err("cannot open the health port: #{e.message}; change health_port or health_address")

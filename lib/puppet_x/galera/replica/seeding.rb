@@ -80,7 +80,7 @@ module PuppetX
                            "check that galera::backup has 'binlogs => true', and run 'puppet galera backup'")
         end
 
-        def prepare(step)
+        def restore(step)
           workspace = @database.workspace
           workspace.discard
           workspace.create(workspace.staging)
@@ -90,6 +90,11 @@ module PuppetX
             SystemTables.new(workspace.staging).record_version(workspace.files)
             @database.prepare_login(workspace.staging)
           end
+        end
+
+        # A backup that has failed is not tried again.
+        def prepare(step)
+          restore(step)
         rescue Backup::Damaged => e
           @failures[step.backup.id] = "#{e.message} ('puppet galera replica seed --yes' tries again)"
           raise no_backup

@@ -59,13 +59,15 @@ module PuppetX
           def end_of_log
             from = cursor
             context = Logs::Collector::Context.new(*from.fetch('context'))
-            last = { 'state_uuid' => context.state_uuid, 'seqno' => from.dig('chain', 0), 'statements' => 0 }
+            seqno = from.dig('chain', 0)
+            statements = 0
             each_group_after(from, context) do |group|
               next if group.domain == context.local_domain
 
-              group.seqno ? last.update('seqno' => group.seqno, 'statements' => 0) : last['statements'] += 1
+              statements = group.seqno ? 0 : statements + 1
+              seqno = group.seqno || seqno
             end
-            last
+            { 'state_uuid' => context.state_uuid, 'seqno' => seqno, 'statements' => statements }
           end
 
           def each_group_after(from, context, &block)
@@ -82,7 +84,7 @@ module PuppetX
           end
 
           def lost_log
-            Error.new("the archiver has not read the present log", 'start the cluster, and demote it again')
+            Error.new('the archiver has not read the present log', 'start the cluster, and demote it again')
           end
 
           def wait_for(what)
