@@ -21,16 +21,14 @@ module PuppetX
 
         # Returns the Bookmark, or nil if the server has none. Needs no repository.
         def call
-          @host.doubt(Host::INTERRUPTED, keep: false) if @host.interrupted?
-          write = @local_writes.find
-          @host.doubt("it was changed locally, by #{write}", keep: true) if write
-          @database.session do |session|
-            session.query('SET GLOBAL read_only = ON') if session.query('SELECT @@read_only + 0').join == '0'
-            stop_applier(session)
-            restore_settings(session)
-            secure(session) if @host['exposed'] && !@host.interrupted?
-            Bookmark.read(session).tap { |bookmark| record(bookmark) }
-          end
+          find_doubts
+          @database.session { |session| settle(session) }
+        end
+
+        # The same, in the replay's session: if the replay has dropped our account, a new session restarts the server.
+        def after_replay(session)
+          find_doubts
+          settle(session)
         end
 
         def before_replay(session)
@@ -38,6 +36,20 @@ module PuppetX
         end
 
         private
+
+        def find_doubts
+          @host.doubt(Host::INTERRUPTED, keep: false) if @host.interrupted?
+          write = @local_writes.find
+          @host.doubt("it was changed locally, by #{write}", keep: true) if write
+        end
+
+        def settle(session)
+          session.query('SET GLOBAL read_only = ON') if session.query('SELECT @@read_only + 0').join == '0'
+          stop_applier(session)
+          restore_settings(session)
+          secure(session) if @host['exposed'] && !@host.interrupted?
+          Bookmark.read(session).tap { |bookmark| record(bookmark) }
+        end
 
         def record(bookmark)
           return @host.doubt('it has lost its position', keep: true) unless bookmark

@@ -82,8 +82,8 @@ module PuppetX
           @database.session do |session|
             @checkpoint.before_replay(session)
             with_plugins(step, session) { Replay.new(step, @host, session).call(session, @database.pid(session)) }
+            @checkpoint.after_replay(session)
           end
-          @checkpoint.call
           @host.state.update('time' => time)
         rescue Backup::Logs::LegReader::Forked
           @host.doubt('the archive now has another transaction at its position', keep: true)
