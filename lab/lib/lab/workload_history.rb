@@ -12,6 +12,7 @@ module Lab
 
     # Seconds without an acknowledged transaction, since `start_timing`.
     attr_reader :longest_gap
+    attr_reader :acknowledged_at
 
     def initialize
       @lock = Mutex.new

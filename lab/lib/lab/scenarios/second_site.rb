@@ -64,9 +64,8 @@ module Lab
     def move_site(workload, replica, &commands)
       workload.keep do
         await_replica(replica)
-        began = Shell.now
         follow_site('Move to the second site', &commands)
-        note format('from the demotion to the end of the promotion: %.0f s', Shell.now - began)
+        note format('from the last write to the promoted server: %.0f s', Shell.now - workload.history.acknowledged_at)
       end
       continue_on(workload, [replica])
     end
