@@ -91,7 +91,6 @@ RSpec.describe "a restore after one of MariaDB's tests" do
     unless cluster&.whole?
       cluster&.stop
       cluster = ArchivedCluster.new
-      cluster.everywhere("SET GLOBAL wsrep_provider_options = 'repl.causal_read_timeout=PT10M'", schema: nil)
     end
     clean_up
     cluster.back_up(on: member)

@@ -134,6 +134,11 @@ RSpec.describe 'backups in the overview, the status and the metrics' do
     expect(metrics).to include('archived_timestamp_seconds' => 0)
   end
 
+  it 'says why a fenced member is down' do
+    report(files(archive: { fence: { text: 'db4 was promoted' } }), {}, server: 'stopped', cluster_status: nil)
+    expect(notices).to include("#{db1} is fenced: db4 was promoted")
+  end
+
   it 'shows a gap, and a note once' do
     span = files['archive-nightly'][:restorable].merge(checked: now, gap: { after_seqno: 42 })
     noted = { remark: { code: 'repository_beside_data', text: 'same disk', next: 'use another' } }

@@ -30,6 +30,7 @@ RSpec.describe '--noop' do
       [:compare, [cluster], { timeout: '0' }, /compare their rows\n#{dry_run}/],
       [:completion, [], {}, /^complete /],
       [:copy_store, [], { keep: '2' }, /all but the newest 2 copies there\n#{dry_run}/],
+      [:demote, [cluster], { yes: true }, /uploads its last position.*\n#{dry_run}/],
       [:doctor, [cluster], {}, /check themselves\n#{dry_run}/],
       [:emergency_join, [line], {}, dry_run],
       [:emergency_start, [], { prepare: true }, dry_run],
@@ -44,6 +45,8 @@ RSpec.describe '--noop' do
       [:rebuild, [cluster, db3], { discard: true, yes: true }, /only it has are lost\n#{dry_run}/],
       [:rebuild, [cluster, db3], { cancel: true, yes: true }, dry_run],
       [:pause, [cluster], { for: '1h', yes: true }, dry_run],
+      [:promote, [], { force: true, yes: true }, dry_run, :fake_replica],
+      *%w[pause resume seed].map { |verb| [:replica, [verb], { yes: true }, dry_run, :fake_replica] },
       [:restart, [cluster], { yes: true }, /^to do it: leave out --noop\z/],
       [:restart, [cluster], { cancel: true, yes: true }, dry_run],
       [:restore, [cluster], { yes: true, timeout: '0' }, /\Arestores backup B1.*#{dry_run}/m, :answer_preview],
@@ -163,6 +166,13 @@ RSpec.describe '--noop' do
     preview = { 'done' => false, 'said' => [], 'to_do_it' => 'add --yes' }
     allow_any_instance_of(galera::Backup::PrivateCopy).to receive(:with_socket).and_yield('copy.sock')
     allow(restore).to receive(:new).and_return(instance_double(restore, preview: preview))
+  end
+
+  # spec/backup/replica_check.rb has the real preview.
+  define_method(:fake_replica) do
+    replica = galera::Replica
+    allow(replica::Host).to receive(:load).and_return(instance_double(replica::Host, '[]': nil))
+    allow(replica::Promotion).to receive(:new).and_return(instance_double(replica::Promotion, preview: []))
   end
 
   def provide_modules

@@ -13,6 +13,7 @@ resources:
       entropy: &secret { __ptype: Sensitive, __pvalue: secret }
       keyring: { origin: a, revision: 1, version: 1, current: *secret }
       loaded: true
+      holders: $resource.holders
   Galera_observe:
     data:
       run: $run

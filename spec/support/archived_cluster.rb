@@ -16,11 +16,12 @@ class ArchivedCluster
   LOGS = BACKUP::Logs
   QUIET = ->(_) {}
   RESTORED = '/var/lib/restored'
+  PROVIDER = 'gcache.size=32M;repl.causal_read_timeout=PT10M'
   SETTINGS = ['innodb_log_file_size = 8M', 'innodb_flush_method = nosync', 'debug_no_sync',
-              'innodb_autoinc_lock_mode = 2'].freeze
-  SECOND = %w[--datadir=/var/lib/db2 --socket=/run/mysqld/db2.sock --pid-file=/run/mysqld/db2.pid --port=3307
+              'innodb_autoinc_lock_mode = 2', "wsrep_provider_options = '#{PROVIDER}'"].freeze
+  SECOND = %W[--datadir=/var/lib/db2 --socket=/run/mysqld/db2.sock --pid-file=/run/mysqld/db2.pid --port=3307
               --gtid-domain-id=22 --wsrep-cluster-address=gcomm://127.0.0.1:4567 --wsrep-node-address=127.0.0.1:4577
-              --wsrep-provider-options=gcache.size=32M;gmcast.listen_addr=tcp://127.0.0.1:4577].freeze
+              --wsrep-provider-options=#{PROVIDER};gmcast.listen_addr=tcp://127.0.0.1:4577].freeze
 
   # A server, and the parts of its archiver.
   class Member < LOGS::Source

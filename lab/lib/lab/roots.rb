@@ -50,7 +50,7 @@ module Lab
                             include: BASE + SPEC_TOOLS + %w[ruby ruby-racc mariadb-server-core-10.5] },
       'specs-debian13' => { suite: 'trixie', repository: [], gems: ['openvox:~> 8.0'],
                             include: BASE + SPEC_TOOLS + %w[puppet-agent ruby-racc ruby-rspec-puppet
-                                                            mariadb-client-core] },
+                                                            mariadb-client-core rsync] },
       'specs-openvox9' => { suite: 'trixie', repository: [], gems: ['openvox:~> 9.0', 'rspec-puppet:~> 5.0'],
                             include: BASE + SPEC_TOOLS + %w[ruby ruby-racc mariadb-client-core] }
     }.freeze

@@ -14,6 +14,7 @@ Puppet::Type.newtype(:galera_certificate) do
     | key of the plan's data | value |
     | --- | --- |
     | `keyring` | the `Galera::Keyring` on this node, if it has one |
+    | `holders` | all `holders` that it was ever given with that revision of the keyring |
     | `loaded` | whether no running server still uses earlier files |
     | `stale_invocation` | the systemd invocation of a server that trusts a dropped authority until it restarts |
     | `entropy` | a new random secret, from which the cluster can make an authority |
@@ -59,6 +60,10 @@ Puppet::Type.newtype(:galera_certificate) do
       A `Galera::Keyring`, which the node stores unless it has a later revision; or `puppet`, which removes the stored one.
       By default the node uses the stored one, or else Puppet's certificate. `undecided` is the same, but creates no files.
     DOC
+  end
+
+  newparam(:holders) do
+    desc 'The nodes that have these `keys`. This node remembers them for an orchestrator that loses its store.'
   end
 
   newproperty(:current) do

@@ -10,7 +10,7 @@ module Differential
                  --ignore-table-data=shop.local_1 --ignore-table-data=shop.local_2].freeze
     # These differ between the members of any cluster.
     OWN = / AUTO_INCREMENT=\d+|(?<=PRESERVE )(ENABLE|DISABLE ON SLAVE|DISABLE)/.freeze
-    # Such rows have the ids of each server's own transactions.
+    # Such rows have the ids of each server's own transactions, so only their number counts.
     BY_TRANSACTION = /unsigned GENERATED ALWAYS AS ROW START.*?(?=^CREATE |\z)/m.freeze
 
     # How often each line occurs in each schema. A RENAME that fails still quotes a table's name in its triggers.
@@ -19,7 +19,7 @@ module Differential
       out, errors, status = Open3.capture3('mariadb-dump', *OPTIONS, *('--force' if force), "--socket=#{socket}")
       raise errors unless status.success? || (force && out.include?('CREATE DATABASE'))
 
-      shared = out.scrub.gsub(OWN, '').gsub(BY_TRANSACTION) { |table| table.gsub(/^INSERT .*\n/, '') }
+      shared = out.scrub.gsub(OWN, '').gsub(BY_TRANSACTION) { |table| table.gsub(/^INSERT INTO \S+\K.*/, '') }
       lines = shared.gsub(/ TRIGGER .*/) { |text| text.delete('`"') }.lines(chomp: true)
       schema = 'mysql'
       lines.map { |line| "#{schema = line[/\A(?:USE|CREATE DATABASE) .*?`(.*?)`/, 1] || schema}: #{line}" }

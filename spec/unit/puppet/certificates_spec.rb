@@ -62,6 +62,15 @@ RSpec.describe 'The types of certificates' do
       expect([accepts?(3, 0), accepts?(6, 3)]).to eq([false, false])
     end
 
+    it 'remembers on disk who has its revision of the keys' do
+      sent = ->(step, holders) { apply(:galera_certificate, directory: path('tls'), keys: step, holders: holders) }
+      sent.call(steps[2], %w[db1 db3])
+      expect(sent.call(steps[2], %w[db2])).to include('holders' => %w[db1 db2 db3], 'changed' => false)
+      expect(install(nil)['holders']).to eq(%w[db1 db2 db3])
+      expect(sent.call(steps[3], %w[db1])['holders']).to eq(%w[db1])
+      expect(sent.call(steps[2], %w[db3])['holders']).to eq(%w[db1])
+    end
+
     # The real rsync, whose client starts the daemon on a pipe
     def rsync_admits?(joiner, donor, peers_have_keys: 'yes')
       skip 'rsync is not on this machine' unless Puppet::Util.which('rsync')

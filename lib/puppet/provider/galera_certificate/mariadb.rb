@@ -20,6 +20,7 @@ Puppet::Type.type(:galera_certificate).provide(:mariadb) do
   end
 
   def plan_data
+    files.add_holders(Array(resource[:holders])) unless resource.noop?
     files.state.merge('entropy' => Puppet::Pops::Types::PSensitiveType::Sensitive.new(SecureRandom.hex(32)))
   end
 

@@ -23,7 +23,7 @@ module PuppetX
 
         # The first one, without its values; or nil.
         def find
-          Dir.glob("#{OptionFiles::LOCAL_LOG}.[0-9]*", base: @datadir).sort.each do |name|
+          Dir.glob("#{OptionFiles::LOCAL_LOG}.*[0-9]", base: @datadir).sort.each do |name|
             path = File.join(@datadir, name)
             stat = File.lstat(path)
             next if stat.size < LEAST_BYTES || @checked[name] == [stat.size, stat.mtime]

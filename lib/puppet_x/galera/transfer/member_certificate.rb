@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'fileutils'
+require 'json'
 require_relative '../system/durable'
 require_relative '../system/owned_file'
 require_relative 'keyring'
@@ -13,6 +14,7 @@ module PuppetX
     #   member.pem    key and certificate, in one file so that they are never of two kinds; only mariadbd may read it
     #   ca.pem        what the certificates of the others are verified with
     #   keyring.json  the cluster's Keyring, from which both are made; without it, they are copies of Puppet's
+    #   holders.json  the nodes that have this revision of the keyring
     #   rsync-*       the passwords of files/rsync-for-sst, which are made from it, too
     #   unread        exists while a running server may still use the previous ones
     #   stale         the systemd invocation of a server that still trusts an authority which has left ca.pem
@@ -48,9 +50,16 @@ module PuppetX
         @reload.attempt(&reload)
       end
 
+      # An orchestrator that has lost its store sends fewer names, so none is ever removed.
+      def add_holders(names)
+        return unless @keys.is_a?(Hash) && revision(@keys) == revision(stored.fields) && (names - holders).any?
+
+        Durable.write(path('holders.json'), JSON.generate({ revision(@keys) => (holders | names).sort }))
+      end
+
       # For a Galera::Key_state
       def state
-        { 'keyring' => stored.to_plan, 'loaded' => !@reload.pending?,
+        { 'keyring' => stored.to_plan, 'loaded' => !@reload.pending?, 'holders' => holders,
           'stale_invocation' => (File.read(path('stale')) if File.exist?(path('stale'))) }
       end
 
@@ -59,6 +68,16 @@ module PuppetX
       end
 
       private
+
+      def revision(fields)
+        fields.to_h.values_at('origin', 'revision').join(' ')
+      end
+
+      def holders
+        JSON.parse(File.read(path('holders.json'))).fetch(revision(stored.fields), [])
+      rescue Errno::ENOENT
+        []
+      end
 
       def stored
         @stored ||= Keyring.read(path('keyring.json'))

@@ -20,7 +20,8 @@ module PuppetX
           end
 
           def start
-            update('process' => { 'pid' => Process.pid, 'boot_id' => File.read(BOOT_ID).strip }, 'error' => nil)
+            update('process' => { 'pid' => Process.pid, 'boot_id' => File.read(BOOT_ID).strip }, 'error' => nil,
+                   'fence' => nil)
           end
 
           def read
@@ -51,7 +52,7 @@ module PuppetX
             Puppet.err(error.message) if error
             @errors[activity] =
               error && { 'time' => Time.now.to_i, 'text' => error.text, 'next' => error.advice }.compact
-            update('error' => @errors.values_at(*ACTIVITIES).compact.first)
+            update('error' => @errors.values_at(*ACTIVITIES).compact.first, 'fence' => @errors[:fence])
           end
         end
       end
