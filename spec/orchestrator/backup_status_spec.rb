@@ -136,7 +136,7 @@ RSpec.describe 'backups in the overview, the status and the metrics' do
 
   it 'says why a fenced member is down' do
     report(files(archive: { fence: { text: 'db4 was promoted' } }), {}, server: 'stopped', cluster_status: nil)
-    expect(notices).to include("#{db1} is fenced: db4 was promoted")
+    expect(overview['notices']).to include(include('member' => db1, 'text' => 'is fenced: db4 was promoted'))
   end
 
   it 'shows a gap, and a note once' do
