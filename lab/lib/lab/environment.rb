@@ -56,12 +56,13 @@ module Lab
       FileUtils.rm_rf(File.join(@machine.disk, beside(name)))
     end
 
-    # Of all that catalogs are made from, besides modules.
+    # Of all that catalogs are made from, besides modules and `manual_runs`, which the server's own catalog ignores.
     def digest
       files = %w[manifests data site-modules].flat_map do |folder|
         Dir.glob(File.join(@machine.disk, path(folder), '**/*')).select { |file| File.file?(file) }
       end
-      Digest::SHA256.hexdigest(files.sort.map { |file| "#{file}\n#{File.read(file)}" }.join)
+      text = files.sort.map { |file| "#{file}\n#{File.read(file)}" }.join
+      Digest::SHA256.hexdigest(text.sub(MANUAL_RUNS.to_yaml.lines.last, ''))
     end
 
     def path(file)

@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'fileutils'
+require_relative 'quick_puppet'
 
 module Lab
   # One booted Debian: a disk, a network namespace, and systemd as PID 1 under systemd-nspawn.
@@ -10,10 +11,9 @@ module Lab
                      LANG=C.UTF-8 TERM=dumb].freeze
     BOOT_SECONDS = 90
     STOP_SECONDS = 120
-    QUICK_AUTOLOAD = '/usr/local/lib/quick_autoload.rb'
 
     class << self
-      # Whether Puppet starts as in a watcher's run, with files/quick_autoload.rb.
+      # Whether QuickPuppet starts Puppet.
       attr_accessor :quick_puppet
     end
 
@@ -163,12 +163,7 @@ module Lab
 
     # The command that starts Puppet inside.
     def puppet
-      return [platform.puppet] unless self.class.quick_puppet && platform.slow_ruby?
-
-      unless File.exist?(File.join(disk, QUICK_AUTOLOAD))
-        write(QUICK_AUTOLOAD, File.read(File.join(Settings.project_dir, 'files/quick_autoload.rb')))
-      end
-      ['env', "RUBYOPT=-r#{QUICK_AUTOLOAD}", platform.puppet]
+      self.class.quick_puppet && platform.slow_ruby? ? QuickPuppet.command(self) : [platform.puppet]
     end
 
     # Debian's Puppet Server leaves an agent waiting for half a minute if it fetches its certificate on the connection
@@ -272,7 +267,7 @@ module Lab
            'systemd-nspawn', '--quiet', "--directory=#{disk}", '--register=no', '--keep-unit', '--resolv-conf=off',
            '--timezone=off', '--link-journal=no', "--network-namespace-path=#{Network.namespace_path(name)}",
            "--bind=#{journal_dir}:/var/log/journal", *repository_mount, "--machine=#{name}", '--boot',
-           '--system-call-filter=pidfd_getfd', unsetenv_others: true, close_others: true)
+           QuickPuppet.cache_mount, '--system-call-filter=pidfd_getfd', unsetenv_others: true, close_others: true)
     rescue SystemCallError => e
       warn "cannot start #{name}: #{e.message}"
       exit!(1)

@@ -16,7 +16,8 @@ module Lab
       @server = cluster.server
       @machines = names.map { |name| Machine.new(name) }
       roots = names.map { |name| Roots.new("#{cluster.platform_of(name).name}#{Roots::INSTALLED}").path }
-      @dir = Settings.path('saved', Digest::SHA256.hexdigest([@server.what_is_declared, *roots].join(' '))[0, 12])
+      key = [@server.what_is_declared, Environment.manual_runs, *roots].join(' ')
+      @dir = Settings.path('saved', Digest::SHA256.hexdigest(key)[0, 12])
     end
 
     def exist?

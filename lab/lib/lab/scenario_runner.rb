@@ -90,6 +90,7 @@ module Lab
 
     # A cluster that scenarios may continue with gets a new release by one agent run.
     def prepare(cluster)
+      Machine.quick_puppet = true
       before = cluster.server.installed_release
       cluster.choose_platforms(Scenario.platforms)
       cluster.up(count: Scenario::MEMBERS, release: Release.find)

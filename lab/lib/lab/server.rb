@@ -31,7 +31,7 @@ module Lab
     # Quick to start and small, for a handful of agents: one JRuby, the first compiler only. What that made has room, or
     # it would be thrown away and made again all the time.
     JAVA_ARGS = '-Xms256m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ' \
-                '-Djruby.logger.class=com.puppetlabs.jruby_utils.jruby.Slf4jLogger'
+                '-XX:+UseTransparentHugePages -Djruby.logger.class=com.puppetlabs.jruby_utils.jruby.Slf4jLogger'
     R10K_CONF = <<~CONF
       ---
       cachedir: #{R10K_CACHE}
@@ -197,11 +197,13 @@ module Lab
       machine.create(platform, root,
                      '/etc/puppet/puppet.conf' => PUPPET_CONF, '/etc/r10k.yaml' => R10K_CONF,
                      '/etc/systemd/system/lab-forge.service' => FORGE_UNIT,
+                     '/etc/facter/facter.conf' => Cluster::FACTER_CONF,
                      "#{FORGE_DIR}/forge.rb" => File.read(File.join(Settings.project_dir, 'lab/server/forge.rb')))
       edit('/etc/default/puppetserver') { |text| text.sub(/^JAVA_ARGS=.*$/, "JAVA_ARGS=\"#{JAVA_ARGS}\"") }
       edit('/etc/puppet/puppetserver/conf.d/puppetserver.conf') do |text|
         text.sub(/^ *#max-active-instances: .*$/, '    max-active-instances: 1')
       end
+      edit('/etc/puppet/puppetserver/conf.d/webserver.conf') { |text| text.sub('{', "{\n    gzip-enable: false") }
       environment.write({})
     end
 

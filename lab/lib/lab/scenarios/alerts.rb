@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require 'shellwords'
 require_relative '../prometheus'
 
 # Who is alerted, and of what.
@@ -21,7 +22,7 @@ module Lab
     end
 
     def status_on_terminal
-      command = [*server.machine.puppet, 'galera', 'status'].join(' ')
+      command = [*server.machine.puppet, 'galera', 'status'].shelljoin
       server.machine.try('script', '--quiet', '--command', command, '/dev/null').out.delete("\r")
     end
 
