@@ -43,7 +43,7 @@ module PuppetX
           return false unless group.standalone
 
           events = group.read(file)
-          events.unpack1("@#{events.unpack1('@9V').to_i + Backup::Logs::Binlog::HEADER}V").eql?(0)
+          events.unpack1("@#{Backup::Logs::Binlog.event_length(events) + Backup::Logs::Binlog::HEADER}V").eql?(0)
         end
 
         def find_in(file)

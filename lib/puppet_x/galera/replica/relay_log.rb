@@ -14,7 +14,8 @@ module PuppetX
             start = bytes
             yield
             @file.flush
-            event = @file.pread(@file.pread(4, start + 9).unpack1('V').to_i, start)
+            header = @file.pread(Backup::Logs::Binlog::HEADER, start)
+            event = @file.pread(Backup::Logs::Binlog.event_length(header), start)
             stamp = group.stamp if group.seqno && !@path.end_with?(RETRY)
             @file.pwrite(Bookmark.new(positions.last, stamp).label(event, checksum: group.checksum?), start)
           end

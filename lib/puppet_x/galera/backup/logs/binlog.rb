@@ -87,6 +87,17 @@ module PuppetX
             description.getbyte(-5) == 1
           end
 
+          # Of the event that begins at +offset+
+          def self.event_length(events, offset = 0)
+            events.unpack1("@#{offset + 9}V").to_i
+          end
+
+          def self.last_event_offset(events)
+            offset = 0
+            offset += event_length(events, offset) while offset + event_length(events, offset) < events.bytesize
+            offset
+          end
+
           def initialize(file, details: false)
             @file = file
             @details = details

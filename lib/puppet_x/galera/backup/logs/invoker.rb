@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'zlib'
+require_relative 'binlog'
 
 module PuppetX
   module Galera
@@ -18,8 +19,7 @@ module PuppetX
 
           # +events+: a standalone group, which ends with its query event.
           def initialize(events)
-            start = 0
-            start += integer(events, start + 9, 'V') while start + integer(events, start + 9, 'V') < events.bytesize
+            start = Binlog.last_event_offset(events)
             @before = events.byteslice(0, start).to_s
             @event = events.byteslice(start..).to_s
           end

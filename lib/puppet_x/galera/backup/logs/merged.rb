@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative 'binlog'
 require_relative 'route'
 
 module PuppetX
@@ -51,13 +52,8 @@ module PuppetX
 
           # The first and the last event of a group
           def frame(group)
-            last = 0
-            last += length_at(group, last) while last + length_at(group, last) < group.bytesize
-            [group.byteslice(0, length_at(group, 0)).to_s, group.byteslice(last..).to_s]
-          end
-
-          def length_at(group, offset)
-            group.unpack1("@#{offset + 9}V").to_i
+            last = Binlog.last_event_offset(group)
+            [group.byteslice(0, Binlog.event_length(group)).to_s, group.byteslice(last..).to_s]
           end
         end
       end

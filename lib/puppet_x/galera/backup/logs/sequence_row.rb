@@ -31,7 +31,7 @@ module PuppetX
             offset = group.start
             while maps.any? && offset < group.stop
               head = file.pread(TableMap::PREFIX, offset)
-              length = head.unpack1('@9V').to_i
+              length = Binlog.event_length(head)
               map = maps[head.byteslice(Binlog::HEADER, 6).to_s]
               row = parse(map, file.pread(length - (group.checksum? ? 4 : 0), offset)) if map
               rows[map.name] = row if map && row
