@@ -46,11 +46,13 @@ RSpec.describe 'a replica with credentials that can only read' do
            's3_access_key_id' => 'admin', 's3_secret_access_key' => MinioServer::SECRET }
     cluster.reset(s3['repository'], s3)
     expect_to_follow(s3.merge('s3_access_key_id' => minio.key(policy(bucket))))
+    expect { replica.command('check') }.to raise_error(/AccessDenied/)
     demote
     expect { replica.command('promote', yes: true) }.to raise_error(/AccessDenied/)
     expect(replica.sql('SELECT @@read_only')).to eq('1')
 
     replica.declare(storage: s3.merge('s3_access_key_id' => minio.key(policy(bucket, 'all/c1/sites/*'))))
+    replica.command('check')
     replica.command('promote', yes: true)
     expect([replica.follow, replica.sql('SELECT @@read_only')]).to eq([[], '0'])
   ensure

@@ -71,9 +71,11 @@ RSpec.describe 'a replica of a real cluster' do
     write('INSERT INTO orders VALUES (2)')
     expect { replica.command('promote', yes: true) }.to raise_error(/has taken writes since its demotion/)
     demotion.call('d3', %w[db1]) { write('DO 0') }
+    guard = sites::Guard.new(member.config)
     replica.command('promote', yes: true)
     expect_orders '1,2'
-    expect { sites::Guard.new(member.config).before_start }.to raise_error(/the replica db4 was promoted/)
+    expect { guard.watch { nil } }.to raise_error(/db4 was promoted/).and change(guard, :site).from('demoted')
+    expect { guard.before_start }.to raise_error(/the replica db4 was promoted/)
   end
 
   it 'withdraws a demotion later if the member was started without the repository' do
@@ -120,6 +122,28 @@ RSpec.describe 'a replica of a real cluster' do
     expect_orders '1,2', 'replica_paused'
     replica.command('resume', yes: true)
     expect([replica.follow, replica.sql('SHOW TABLES FROM shop')]).to eq([[], 'other'])
+  end
+
+  it 'previews the DDL that a delay has held back, what a pause gives up, and that the first site may run' do
+    replica.declare(delay: 3600)
+    write('CREATE TABLE other (id INT PRIMARY KEY); DROP TABLE orders')
+    seqno = replica.host['position'].first
+    aggregate_failures do
+      expect(replica.command('advance', until_seqno: "#{seqno}+1")['said']).to include(/first: CREATE TABLE other/)
+      expect(replica.command('promote', force: true)['said']).to include(/first: DROP TABLE/, /If it still runs/)
+      expect { replica.command('advance', until_seqno: '999999') }.to raise_error(/\); 'puppet galera statements'/)
+      replica.command('pause')
+      expect(replica.command('promote', force: true)['said']).to include(/is paused/, /after position #{seqno} /)
+    end
+  end
+
+  it 'does not blame the settings while it waits for the logs after the first backup' do
+    cluster.reset
+    cluster.back_up
+    replica.command('seed', yes: true)
+    replica.declare
+    replica.follow
+    expect(replica.problems['round_failed']).to include('have not uploaded the logs')
   end
 
   it 'seeds again after a local write, and keeps that data' do

@@ -135,8 +135,19 @@ RSpec.describe 'backups in the overview, the status and the metrics' do
   end
 
   it 'says why a fenced member is down' do
-    report(files(archive: { fence: { text: 'db4 was promoted' } }), {}, server: 'stopped', cluster_status: nil)
-    expect(overview['notices']).to include(include('member' => db1, 'text' => 'is fenced: db4 was promoted'))
+    report(files(archive: { fence: { text: 'no route' } }), {}, server: 'stopped', cluster_status: nil)
+    expect(overview['notices']).to include(include('member' => db1, 'text' => 'is fenced: no route'))
+  end
+
+  it 'leads with the promotion of a replica, and neither advises nor attempts a start' do
+    closed = { site: 'promoted', fence: { text: 'db4 was promoted', next: 'follow it' } }
+    report(files(archive: closed), {}, server: 'failed', cluster_status: nil)
+    expect(overview['problems']).to match([include('code' => 'cluster_down', 'text' => 'db4 was promoted')])
+    expect(table.scan(/next: (.*)/).flatten).to eq(['follow it'])
+    expect(overview['members'].filter_map { |member| member['run'] }).to eq([])
+
+    report(files(archive: closed.merge(process: { alive: false })), {}, server: 'failed', cluster_status: nil)
+    expect(table).to include('puppet galera start')
   end
 
   it 'shows a gap, and a note once' do

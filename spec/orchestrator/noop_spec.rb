@@ -46,7 +46,7 @@ RSpec.describe '--noop' do
       [:rebuild, [cluster, db3], { cancel: true, yes: true }, dry_run],
       [:pause, [cluster], { for: '1h', yes: true }, dry_run],
       [:promote, [], { force: true, yes: true }, dry_run, :fake_replica],
-      *%w[pause resume seed].map { |verb| [:replica, [verb], { yes: true }, dry_run, :fake_replica] },
+      *%w[pause resume seed check].map { |verb| [:replica, [verb], { yes: true }, dry_run, :fake_replica] },
       [:restart, [cluster], { yes: true }, /^to do it: leave out --noop\z/],
       [:restart, [cluster], { cancel: true, yes: true }, dry_run],
       [:restore, [cluster], { yes: true, timeout: '0' }, /\Arestores backup B1.*#{dry_run}/m, :answer_preview],
@@ -171,7 +171,8 @@ RSpec.describe '--noop' do
   # spec/backup/replica_check.rb has the real preview.
   define_method(:fake_replica) do
     replica = galera::Replica
-    allow(replica::Host).to receive(:load).and_return(instance_double(replica::Host, '[]': nil))
+    host = instance_double(replica::Host, '[]': nil, due: nil, repository: double(location: '/srv/backups'))
+    allow(replica::Host).to receive(:load).and_return(host)
     allow(replica::Promotion).to receive(:new).and_return(instance_double(replica::Promotion, preview: []))
   end
 

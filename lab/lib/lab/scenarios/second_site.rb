@@ -92,12 +92,12 @@ module Lab
 end
 
 Lab::Scenario.define 'second-site', 'a planned move to a replica, which grows into a cluster, and back again' do
-  with_two_sites do |first, workload|
+  with_two_sites do |_, workload|
     move_site(workload, member(4))
     expect run_agent(member(4)).code.zero?, 'the old catalog has changed the promoted server'
-    galera('start', Lab::Settings::CLUSTER, '--timeout', '0')
-    expect_fenced(first)
-    planned('stop', '--yes', '--timeout', '0')
+    await_status(/the replica db4\S* was promoted/)
+    start = server.machine.try(*server.machine.puppet, 'galera', 'start', Lab::Settings::CLUSTER)
+    expect !start.ok? && start.err.include?('was promoted'), "`start` was not refused: #{start.to_a}"
 
     cluster.renew(%w[db5], instead_of: [member(2)], installed: true)
     @nodes.pop
@@ -143,5 +143,23 @@ Lab::Scenario.define 'site-restored', 'the cluster is restored: the replica foll
     expect as_root(member(4), 'SHOW DATABASES') == as_root(first.first, 'SHOW DATABASES'), 'db4 has other schemas'
     status = member(4).try(*member(4).puppet, 'galera', 'replica').out
     expect status.include?('[data_kept]'), "the replica says: #{status}"
+  end
+end
+
+Lab::Scenario.define 'site-move-undone', 'a demotion is taken back, and then a promotion' do
+  with_two_sites do |first, workload|
+    workload.keep { await_replica(member(4)) }
+    planned('demote', '--yes')
+    await_status(/the cluster was demoted/)
+    planned('start')
+    continue_on(workload, first)
+
+    follow_site('After the loss of the first site')
+    await_status(/cluster_down\] this site refuses writes/)
+    member(4).shut_down
+    first.first.run('rm', '-r', "#{Lab::Settings::REPOSITORY}/#{Lab::Settings::CLUSTER}/sites")
+    await_status(/\A(?!.*was promoted)/m)
+    planned('start')
+    continue_on(workload, first)
   end
 end

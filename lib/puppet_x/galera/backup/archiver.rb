@@ -72,7 +72,9 @@ module PuppetX
             Thread.current.abort_on_exception = true
             loop do
               @report.attempt(:fence) { guard.watch { @source.server.status.state_uuid } } if @spool.read('uploaded')
-              Kernel.sleep(ROUND_SECONDS)
+              site = guard.site
+              @report.update('site' => site)
+              ROUND_SECONDS.times { Kernel.sleep(1) if guard.site == site }
             end
           end
         end

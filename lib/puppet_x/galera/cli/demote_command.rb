@@ -12,6 +12,7 @@ module PuppetX
       # begin first, so that the cluster keeps running if one of them cannot do that.
       class DemoteCommand
         EFFECT = "each member uploads its last position; 'puppet galera promote' on a replica then loses nothing"
+        DONE = "each member has uploaded its last position; now run 'puppet galera promote' on a replica"
 
         def initialize(cluster, options)
           api = Plan::Operator.at(options[:orchestrator], reason: options[:reason])
@@ -28,12 +29,12 @@ module PuppetX
           raise Puppet::Error, 'Not all members were ready in time, so the cluster was not stopped' if @apply && !ready?
 
           result = @work.stop
-          result = result.merge('said' => [*result['said'], EFFECT])
-          return result unless @apply
+          return result.merge('said' => [*result['said'], EFFECT]) unless @apply
 
           finished = all? { |status| status['state'] == 'done' }
           status = ClusterStatus.of_overviews([@job.overview]) unless finished
-          result.merge('waits_for' => [], 'finished' => finished, 'status' => status)
+          said = [*result['said'], finished ? DONE : EFFECT]
+          result.merge('said' => said, 'waits_for' => [], 'finished' => finished, 'status' => status)
         end
 
         private

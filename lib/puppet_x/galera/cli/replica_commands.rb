@@ -11,7 +11,7 @@ module PuppetX
     module Cli
       # Reads the command lines of `puppet galera replica` and `promote`, and runs the command.
       class ReplicaCommands
-        VERBS = %w[status pause resume advance seed].freeze
+        VERBS = %w[status pause resume advance seed check].freeze
 
         def self.text(result)
           lines = result['said'] || status_lines(result)
@@ -20,8 +20,8 @@ module PuppetX
         end
 
         def self.status_lines(status)
-          delay = " beyond its delay of #{status['delay']} s" if status['delay'].positive?
-          lag = ", #{status['lag']} s behind#{delay}" if status['lag']
+          delay = " in addition to its delay of #{status['delay']} s" if status['delay'].positive?
+          lag = ", with a lag of #{status['lag']} s#{delay}" if status['lag']
           ["replica of #{status['cluster']}: #{status.values_at('state', 'progress', 'health').compact.join(', ')}",
            *("position #{status['position']} of #{status['time']}#{lag}" if status['position']),
            *status['problems'].flat_map do |one|
@@ -75,8 +75,17 @@ module PuppetX
         end
 
         def seed
-          ask_service('the replica restores the newest backup, and restarts with it; the old data is kept unless ' \
+          backup = host.due ? 'the newest backup that is as old as its delay' : 'the newest backup'
+          ask_service("the replica restores #{backup}, and restarts with it; the old data is kept unless " \
                       'the new has all its transactions', { 'seed_wanted' => true, 'paused' => nil })
+        end
+
+        def check
+          records = Backup::Sites::Records.new(host.repository)
+          return preview("a file is written to #{records.place}", to_do_it: 'leave out --noop') if @options[:noop]
+
+          records.check_writable
+          { 'done' => true, 'said' => ["a promotion can write to #{records.place}"], 'to_do_it' => nil }
         end
 
         def ask_service(effect, fields)
@@ -90,8 +99,8 @@ module PuppetX
 
         def advance
           to = destination
-          text = to.to_a.join('+').delete_suffix('+0')
-          return preview("the replica applies all up to position #{text}, and stays paused there") unless @options[:yes]
+          effect = "the replica applies all up to position #{to}, stays paused there, and cannot go back"
+          return preview(effect, *Replica::Backlog.new(host, feed).ddl_warnings(to)) unless @options[:yes]
 
           change do
             host.state.update('paused' => true)
@@ -99,7 +108,7 @@ module PuppetX
             nil while follower.step { to }
             next [paused_at] if host['position'] == to.to_a
 
-            raise AdvisedError.new("#{paused_at}, not at #{text}", "see 'puppet galera replica'")
+            raise AdvisedError.new("#{paused_at}, not at #{to}", "see 'puppet galera replica'")
           end
         end
 
@@ -122,6 +131,8 @@ module PuppetX
           return goal.at_time(Backup::Logs::History.milliseconds(time)) if time
 
           goal.at_seqno(request.seqno, request.statements)
+        rescue Backup::Logs::Goal::Unreachable => e
+          raise AdvisedError.new(e.text, "'puppet galera statements' shows the positions")
         end
 
         def paused_at

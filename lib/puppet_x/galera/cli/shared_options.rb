@@ -8,8 +8,8 @@ module PuppetX
         OPTIONS = {
           backup: ['--backup ID', 'The backup to begin with. Default: the newest one that fits.'],
           until: ['--until TIME',
-                  "Restore what was committed up to this time. Without a zone it is this host's local time."],
-          until_seqno: ['--until-seqno N', 'Restore up to and including this position, as `statements` prints it.'],
+                  "Apply what was committed up to this time. Without a zone it is this host's local time."],
+          until_seqno: ['--until-seqno N', 'Apply all up to and including this position, as `statements` prints it.'],
           latest: ['--latest', 'Restore everything that was archived.'],
           skip: ['--skip WHAT',
                  'Leave out a position from `statements`, SCHEMA.TABLE or local-ddl; several with commas.'],

@@ -10,6 +10,7 @@ module PuppetX
       # repeated only when the archive has changed.
       class Feed
         INVENTORY_SECONDS = 60
+        BACK_UP = "run 'puppet galera backup' on the orchestrator's host"
 
         attr_reader :repository, :archive
 
@@ -36,7 +37,7 @@ module PuppetX
           return found if found.any?
 
           repository.check_present
-          raise AdvisedError.new("the repository #{repository.location} has no backup", "run 'puppet galera backup'")
+          raise AdvisedError.new("the repository #{repository.location} has no backup", BACK_UP)
         end
 
         # The Logs::Goal from the newest backup that the replica has passed and that logs continue, or nil.

@@ -47,7 +47,10 @@ module PuppetX
         # The logs do not show which of them a user has disabled.
         def events(session)
           names = session.query(EVENTS).flatten.map { |name| Plan::Table.printable(name) }
-          "these events are off until you enable them: #{Backup::Logs::Omissions.list(names)}" if names.any?
+          return if names.empty?
+
+          "these events are off until ALTER EVENT ... ENABLE: #{Backup::Logs::Omissions.list(names)}. They also " \
+            'need event_scheduler = ON'
         end
       end
     end

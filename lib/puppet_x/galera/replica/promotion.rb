@@ -4,6 +4,7 @@ require 'securerandom'
 require 'timeout'
 require_relative '../backup/sites/records'
 require_relative '../backup/sites/takeover'
+require_relative 'backlog'
 require_relative 'follower'
 require_relative 'opening'
 
@@ -17,11 +18,15 @@ module PuppetX
         PATIENCE_SECONDS = 30
         UNFENCED = 'the first site stops and stays down if it has `fenced => true` and reaches the repository; ' \
                    'otherwise both sites can take writes'
+        PAUSED = "after 'puppet galera replica resume' a promotion applies the whole archive, any mistake included; " \
+                 '--force gives up all that the replica has not applied'
+        NO_BACKUPS = 'it has no backups until it grows into a cluster (docs/second-site.md)'
 
         def initialize(host, force: false)
           @host = host
           @force = force
           @feed = Feed.new(host)
+          @backlog = Backlog.new(host, @feed)
           @takeover = Backup::Sites::Takeover.new(Backup::Sites::Records.new(host.repository), host['state_uuid'])
         end
 
@@ -34,15 +39,16 @@ module PuppetX
           return [*forced_preview, UNFENCED, *warnings, effect] if @force
 
           ["the replica applies all up to position #{@takeover.final_seqno}, at which the first site was demoted",
-           *warnings, effect]
+           *held_back, *warnings, effect]
         end
 
         # Call it with the Lock. Returns what was done, as sentences.
         def call
-          said = @host['promotion'] ? [] : decide
+          said = @host['promotion'] ? preview : decide
           said += tolerating('the old site is not fenced yet, and galera-replica keeps trying') { announce }
           Opening.new(@host).call unless @host['promotion']['open']
-          [*said, *warnings, *@host['promotion']['notes'], "the server takes writes; it had reached #{own_end}"]
+          [*said, *warnings, *@host['promotion']['notes'], "the server takes writes; it had reached #{own_end}",
+           NO_BACKUPS]
         end
 
         # Finishes or takes back what an interrupted command has begun.
@@ -92,7 +98,7 @@ module PuppetX
         def check_data
           raise AdvisedError.new('the replica has no data yet', 'wait for its seed') unless @host['state_uuid']
           return if @force
-          raise AdvisedError.new('the replica is paused', 'resume it, or promote it with --force') if @host['paused']
+          raise AdvisedError.new('the replica is paused', PAUSED) if @host['paused']
           return unless @host['doubt']
 
           raise AdvisedError.new("the data may be wrong: #{@host['doubt']['text']}", 'wait until it has seeded again')
@@ -128,25 +134,32 @@ module PuppetX
         end
 
         def forced_preview
-          last = own_end
+          said = [loss_after(own_end)]
           unread = tolerating('the rest of the archive cannot be applied') do
-            last = archive_end || last unless @host['paused'] || @host['doubt']
+            promptly { @host.repository.check_present }
+            said = [*fate_of_archive, *@backlog.alive_warning]
           end
-          [*unread, "the replica is at #{own_end}", "what the first site committed after #{last} would be lost"]
+          [*unread, "the replica is at #{own_end}", *said]
         end
 
-        def archive_end
-          promptly { @host.repository.check_present }
-          goal = @feed.own_goal or return
-          place(goal.route.reach, goal.time_of(@feed.end_of(goal, nil))) if goal.route.reach > @host['position'].first
+        def fate_of_archive
+          last = @backlog.archive_end or return [loss_after(own_end)]
+          state = @host['paused'] ? 'paused' : ('in doubt' if @host['doubt'])
+          return ["it is #{state}, so it ignores the archive, which reaches #{last}", loss_after(own_end)] if state
+
+          ['it first applies the rest of the archive', *held_back, loss_after(last)]
+        end
+
+        def loss_after(place)
+          "what the first site committed after #{place} would be lost"
+        end
+
+        def held_back
+          @host.due ? @backlog.ddl_warnings : []
         end
 
         def own_end
-          place(@host['position'].first, @host['time'])
-        end
-
-        def place(seqno, time)
-          "position #{seqno} (#{Backup::Logs::Goal.time_text(time)}, #{Time.now.to_i - (time / 1000)} s ago)"
+          @backlog.own_end
         end
 
         def warnings

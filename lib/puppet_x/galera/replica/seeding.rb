@@ -65,7 +65,7 @@ module PuppetX
           raise AdvisedError.new('no backup is as old as the delay', 'wait until one is') if old_enough.empty?
 
           goal = @feed.goal_among(old_enough.reject { |backup| @failures.key?(backup.id) })
-          goal && useful?(goal) ? goal : raise(no_backup)
+          goal && useful?(goal) ? goal : raise((too_early unless goal) || no_backup)
         end
 
         # Whether it gets past what has stopped the replica
@@ -75,9 +75,15 @@ module PuppetX
           goal.route.reach > @host['position'].first || (!goal.route.obstacle && !@host['doubt'].nil?)
         end
 
+        def too_early
+          return if @failures.any? || @feed.backups.fetch(0).time < Time.now - Host::GAP_SECONDS
+
+          AdvisedError.new('the members have not uploaded the logs after the new backup yet', 'wait two minutes')
+        end
+
         def no_backup
           AdvisedError.new(['no backup has logs that the replica could follow', *@failures.values.last].join(': '),
-                           "check that galera::backup has 'binlogs => true', and run 'puppet galera backup'")
+                           "check that galera::backup has 'binlogs => true', and #{Feed::BACK_UP}")
         end
 
         def restore(step)

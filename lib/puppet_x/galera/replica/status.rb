@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'time'
+require_relative '../backup/logs/route'
 require_relative 'host'
 require_relative 'lock'
 
@@ -16,7 +17,7 @@ module PuppetX
                        'replica_paused' => 'warning', 'data_kept' => 'warning', 'logs_incomplete' => 'warning' }.freeze
         SEEDS_AGAIN = 'the replica seeds again as soon as a backup allows it'
         SEED = "after the next backup, run 'puppet galera replica seed'"
-        RESUME = "run 'puppet galera replica resume'"
+        RESUME = "'puppet galera replica advance' goes up to a position; when you have what you need, run 'resume'"
 
         def initialize(host)
           @host = host
@@ -29,7 +30,7 @@ module PuppetX
           serves = (problems.map { |one| one['code'] } & %w[server_down data_in_doubt not_seeded]).empty?
           { 'cluster' => @host.config.cluster, 'state' => phase, 'health' => problems.empty? ? 'healthy' : 'degraded',
             'serves' => serves, 'fresh' => serves && !late?, 'state_uuid' => @state['state_uuid'],
-            'position' => @state['position']&.join('+')&.delete_suffix('+0'), 'time' => time&.iso8601, 'lag' => lag,
+            'position' => position&.to_s, 'time' => time&.iso8601, 'lag' => lag,
             'delay' => @host.setting('delay'), 'progress' => @activity['progress'], 'problems' => problems }
         end
 
@@ -40,6 +41,10 @@ module PuppetX
           return 'paused' if @state['paused']
 
           @state['state_uuid'] && !@state['doubt'] && !@activity['progress'] ? 'following' : 'seeding'
+        end
+
+        def position
+          @state['position']&.then { |seqno, statements| Backup::Logs::Position.new(seqno, statements) }
         end
 
         def time

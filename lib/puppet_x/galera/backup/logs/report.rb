@@ -21,7 +21,7 @@ module PuppetX
 
           def start
             update('process' => { 'pid' => Process.pid, 'boot_id' => File.read(BOOT_ID).strip }, 'error' => nil,
-                   'fence' => nil)
+                   'fence' => nil, 'site' => nil)
           end
 
           def read

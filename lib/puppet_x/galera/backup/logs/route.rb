@@ -11,6 +11,10 @@ module PuppetX
           def <=>(other)
             to_a <=> other.to_a
           end
+
+          def to_s
+            statements.zero? ? seqno.to_s : "#{seqno}+#{statements}"
+          end
         end
 
         # What is proved to follow a backup, and in which segments it is.

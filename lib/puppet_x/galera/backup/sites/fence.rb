@@ -40,11 +40,11 @@ module PuppetX
             ids.each { |id| @marks.delete(id) }
           end
 
-          # Yields the record of a promotion, and then raises. Starts depend on the repository only after it was read
-          # once.
-          def watch
+          # Yields the record of a promotion, and then raises. With +always+, all starts depend on the repository
+          # after it was read once.
+          def watch(always: true)
             promotion = @records.current.find { |record| record['kind'] == 'promoted' }
-            @marks.add(ALWAYS)
+            @marks.add(ALWAYS) if always && !@marks.to_a.include?(ALWAYS)
             return unless promotion
 
             yield promotion
@@ -56,7 +56,7 @@ module PuppetX
           def closed(promotion)
             Closed.new("this site refuses writes, because the replica #{promotion['host']} was promoted",
                        'make it a replica of the new site (docs/second-site.md). To undo the promotion and give up ' \
-                       "its writes, stop that server for good, and delete #{@records.place}")
+                       "its writes, stop that server for good, delete #{@records.place}, and wait a minute")
           end
         end
       end

@@ -25,6 +25,7 @@ module PuppetX
           def initialize(config, marks = Marks.new(config.name))
             @config = config
             @marks = marks
+            @closed = false
             @fence = Fence.new(Records.new(Repository.new(config)), marks)
           end
 
@@ -43,9 +44,20 @@ module PuppetX
 
           # The block returns the state UUID of the running server, or nil.
           def watch
+            @closed = false
             pass_late if fence.demotions.any? && yield
-            fence.watch { |promotion| stop_server if promotion['state_uuid'] == yield } if @config.fenced?
+            if @config.fenced? || fence.demotions.any?
+              fence.watch(always: @config.fenced?) { |promotion| stop_server if promotion['state_uuid'] == yield }
+            end
             @marks.delete(Fence::OVERRIDE) if fence.demotions.empty?
+          rescue Fence::Closed
+            @closed = true
+            raise
+          end
+
+          # How far a move to another site has come, for the status
+          def site
+            @closed ? 'promoted' : ('demoted' if fence.demotions.any?)
           end
 
           private

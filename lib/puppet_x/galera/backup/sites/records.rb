@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'json'
+require 'securerandom'
 require_relative '../error'
 
 module PuppetX
@@ -33,6 +34,11 @@ module PuppetX
             record = fields.merge('kind' => kind, 'id' => id, 'host' => host)
             name = [kind, id, host.gsub(/[^\w.-]/, '-')[0, 150]].join('_')
             @repository.write("#{FOLDER}/#{name}.json", JSON.generate(record))
+          end
+
+          # Withdraws an id that nobody has used.
+          def check_writable
+            add('withdrawn', SecureRandom.hex(8))
           end
 
           # Those that were not withdrawn

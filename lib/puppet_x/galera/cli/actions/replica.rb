@@ -4,12 +4,13 @@ require_relative '../replica_commands'
 
 Puppet::Face.define(:galera, '0.1.0') do
   action(:replica, supports_noop: true, run_on: 'a replica, as root') do
-    summary 'Show a replica, or pause, advance, resume or seed it.'
-    arguments '[status|pause|advance|resume|seed]'
+    summary 'Show a replica, or pause, advance, resume, seed or check it.'
+    arguments '[status|pause|advance|resume|seed|check]'
     description <<-TEXT
       `status`, the default, shows the replica's position, lag and problems. `pause` stops it at once, and needs no
       --yes. `advance` applies the archive up to a position whatever the delay, and leaves the replica paused. `resume`
-      ends a pause. `seed` replaces the data by a new restore.
+      ends a pause. `seed` replaces the data by a new restore. `check` tests the write access that a promotion needs,
+      with a small file in the repository.
 
       Exit codes: 0 on success, 1 after an error, 2 if the status has a problem.
     TEXT

@@ -3,7 +3,7 @@
 require_relative '../member_commands'
 
 Puppet::Face.define(:galera, '0.1.0') do
-  action(:statements, supports_noop: true) do
+  action(:statements, supports_noop: true, run_on: 'a member or a replica, as root') do
     summary 'List archived statements, each with the options that stop a restore before it, or skip it.'
     arguments '[<name>]'
     description <<-TEXT
