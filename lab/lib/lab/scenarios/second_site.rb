@@ -155,7 +155,7 @@ Lab::Scenario.define 'site-move-undone', 'a demotion is taken back, and then a p
     continue_on(workload, first)
 
     follow_site('After the loss of the first site')
-    await_status(/cluster_down\] this site refuses writes/)
+    await_status(/down.*\n *this site refuses writes/)
     member(4).shut_down
     first.first.run('rm', '-r', "#{Lab::Settings::REPOSITORY}/#{Lab::Settings::CLUSTER}/sites")
     await_status(/\A(?!.*was promoted)/m)
