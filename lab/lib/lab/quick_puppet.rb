@@ -3,11 +3,10 @@
 require 'fileutils'
 
 module Lab
-  # Starts Puppet with less processor time: with the autoloader of a watcher's runs, with cached bytecode of the
-  # system's Ruby files, and with fewer garbage collections.
+  # Starts Puppet with less processor time: with the autoloader of a watcher's runs, and with cached bytecode of the
+  # system's Ruby files.
   module QuickPuppet
     FILES = %w[lab/server/bytecode_cache.rb files/quick_autoload.rb].freeze
-    HEAP = %w[RUBY_GC_HEAP_INIT_SLOTS=700000 RUBY_GC_MALLOC_LIMIT=32000000 RUBY_GC_OLDMALLOC_LIMIT=64000000].freeze
 
     # The option of systemd-nspawn
     def self.cache_mount
@@ -21,7 +20,7 @@ module Lab
         machine.write(path, File.read(source)) unless File.exist?(File.join(machine.disk, path))
         "-r#{path}"
       end
-      ['env', *HEAP, "RUBYOPT=#{options.join(' ')}", machine.platform.puppet]
+      ['env', "RUBYOPT=#{options.join(' ')}", machine.platform.puppet]
     end
   end
 end

@@ -106,7 +106,7 @@ Lab::Scenario.define 'second-site', 'a planned move to a replica, which grows in
     continue_on(workload, second)
 
     follow_site('Bring the old site back')
-    move_site(workload, member(1)) { |commands| commands.sub('cluster_1', 'cluster_2').sub('db4', 'db1') }
+    move_site(workload, member(1)) { |commands| commands.sub('cluster_1', 'cluster_2').gsub('db4', 'db1') }
   end
 end
 
