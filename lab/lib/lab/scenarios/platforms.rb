@@ -14,8 +14,13 @@ module Lab
       expect_whole
       expect_reports('changed')
       note "members are #{agents.join('; ')}"
-      complete_address_lists
+      cluster.members.uniq { |machine| machine.platform.suite }.one? ? complete_address_lists : complete_donor_lists
       expect_second_run_changes_nothing
+    end
+
+    # A run that ended before another member had reported its release could not yet choose the donors by release.
+    def complete_donor_lists
+      expect_databases_untouched { expect_ok run_together }
     end
 
     def expect_back_from_outage_of_all
@@ -67,6 +72,7 @@ Lab::Scenario.define 'mixed', 'two members of Debian 12 and one of 13 in one clu
   expect_whole
   note "members are #{agents.join('; ')}"
   expect_rows_everywhere
+  complete_donor_lists
   expect_second_run_changes_nothing
 end
 
