@@ -16,8 +16,9 @@ module Lab
     def self.command(machine)
       options = FILES.map do |file|
         path = "/usr/local/lib/#{File.basename(file)}"
-        source = File.join(Settings.project_dir, file)
-        machine.write(path, File.read(source)) unless File.exist?(File.join(machine.disk, path))
+        text = File.read(File.join(Settings.project_dir, file))
+        copy = File.join(machine.disk, path)
+        machine.write(path, text) unless File.exist?(copy) && File.read(copy) == text
         "-r#{path}"
       end
       ['env', "RUBYOPT=#{options.join(' ')}", machine.platform.puppet]
