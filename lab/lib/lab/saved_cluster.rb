@@ -6,7 +6,7 @@ require 'fileutils'
 module Lab
   # A formed cluster, saved as its members' disks and the orchestrator's store. It is restored as after a crash of all
   # members at one moment, from which Galera recovers by itself. There is one for each release, environment and set of
-  # members, until the lab is removed.
+  # members, until the lab is removed or the CA revokes a certificate, which may be on a saved disk.
   class SavedCluster
     WHOLE_SECONDS = 120
 
@@ -16,7 +16,7 @@ module Lab
       @server = cluster.server
       @machines = names.map { |name| Machine.new(name) }
       roots = names.map { |name| Roots.new("#{cluster.platform_of(name).name}#{Roots::INSTALLED}").path }
-      key = [@server.what_is_declared, Environment.manual_runs, *roots].join(' ')
+      key = [@server.what_is_declared, @server.revocations, Environment.manual_runs, *roots].join(' ')
       @dir = Settings.path('saved', Digest::SHA256.hexdigest(key)[0, 12])
     end
 

@@ -183,6 +183,10 @@ module Lab
       "#{environment.digest} #{installed_release}"
     end
 
+    def revocations
+      machine.run('cat', '/etc/puppet/puppetserver/ca/ca_crl.pem')
+    end
+
     def installed_release
       machine.try('cat', INSTALLED).out if machine.running?
     end

@@ -26,7 +26,7 @@ module Lab
       machine.run('mariadb', '--execute', rows.join)
       cut(*cluster.members)
       boot(*others)
-      decide('exclude', machine, '--yes', losing: /is lost/)
+      decide('exclude', machine, '--yes', losing: /(is|are) lost/)
       expect_ok keep(cluster.run(others))
     end
 
@@ -99,7 +99,7 @@ Lab::Scenario.define 'excluded-is-unheard',
   formed_cluster
   cut(*cluster.members)
   boot(member(1), member(2))
-  decide('exclude', member(3), '--yes', losing: /is lost/)
+  decide('exclude', member(3), '--yes', losing: /(is|are) lost/)
   expect_ok keep(cluster.run([member(1), member(2)]))
   boot(member(3))
   wait_until_whole
