@@ -4,9 +4,10 @@ require 'zlib'
 
 # Ruby asks this hook before it compiles a file. The lab's machines share the results, so that Puppet starts sooner.
 def (RubyVM::InstructionSequence).load_iseq(path)
-  return unless path.start_with?('/usr/')
+  folder = '/var/cache/lab-bytecode'
+  return unless path.start_with?('/usr/') && File.writable?(folder)
 
-  cached = "/var/cache/lab-bytecode/#{path.tr('/', '-')}-#{Zlib.crc32(RUBY_DESCRIPTION + File.binread(path))}"
+  cached = "#{folder}/#{path.tr('/', '-')}-#{Zlib.crc32(RUBY_DESCRIPTION + File.binread(path))}"
   return load_from_binary(File.binread(cached)) if File.exist?(cached)
 
   compile_file(path).tap do |code|
