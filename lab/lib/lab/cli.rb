@@ -13,8 +13,8 @@ module Lab
     COMMANDS = {
       'up' => ['[--members N] [--platform [MEMBER=]PLATFORM]... [--module ARCHIVE|--no-module] [--brief]',
                'make and boot the machines, install module and orchestrator',
-               'What is there and runs is left alone. `up --members 5` adds two machines to a lab of 3; the cluster
-                keeps the size it was declared with until `fresh`. Roots are built once. The newest archive in pkg/ is
+               'What is there and runs is left alone. `up --members 5` adds two machines to a lab of 3, and declares
+                the cluster with that size. Roots are built once. The newest archive in pkg/ is
                 installed unless --module names one; --no-module installs none.
                 --platform says what members are made as: all of them, or (--platform db3=debian13) one, or (--platform
                 puppet=debian13) the server. A member that is there stays what it is until `fresh`, a server until

@@ -99,9 +99,9 @@ module PuppetX
 
           # As --until-seqno takes it.
           def text(position)
-            base = position.to_a
-            base = [backup.seqno, position.statements - origin.statements] if position.seqno == origin.seqno
-            base.last.zero? ? base.first.to_s : base.join('+')
+            return position.to_s unless position.seqno == origin.seqno
+
+            Position.new(backup.seqno, position.statements - origin.statements).to_s
           end
 
           def legs(target)
