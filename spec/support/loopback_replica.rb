@@ -85,7 +85,8 @@ class LoopbackReplica
 
   # Yields the process ID of the real service.
   def with_service
-    pid = spawn(RbConfig.ruby, 'lib/puppet_x/galera/background/main.rb', 'replica', pgroup: true)
+    environment = File.read('templates/galera-replica.service.epp').scan(/^Environment=(\w+)=(.*)/).to_h
+    pid = spawn(environment, RbConfig.ruby, 'lib/puppet_x/galera/background/main.rb', 'replica', pgroup: true)
     yield pid
   ensure
     Process.kill('KILL', -pid)
