@@ -20,7 +20,8 @@ Election::Election(std::chrono::seconds handover_timeout, Probes probes)
 
 std::optional<WriterRow> Election::step(const Input& input, Time now) {
   const WriterRow& row = input.row;
-  first_step_ = std::min(first_step_, now);
+  if (!last_step_ || now > *last_step_ + kMaxStepGap) running_since_ = now;
+  last_step_ = now;
   if (row != row_) {
     // A challenge and its answer may both fall between two steps, and show only in the version.
     if (!row_ || row.writer != row_->writer) {
@@ -79,9 +80,9 @@ std::optional<WriterRow> Election::serve(const Input& input, Time now) {
     role_ = Role::writer;
   }
   if (role_ == Role::leaving) role_ = Role::former;
-  // After a restart of the watcher, the first check may be seconds away.
+  // After the watcher has restarted or was frozen, the first check may be seconds away.
   const bool unchecked =
-      input.checked < Checked::lately && (input.proxies.cut_off || now >= first_step_ + kUntilFirstCheck);
+      input.checked < Checked::lately && (input.proxies.cut_off || now >= running_since_ + kUntilFirstCheck);
   const WriterRow settled{
       .version = input.row.version, .writer = input.self, .offered = unchecked || input.fitness == Fitness::reserve};
   return role_ == Role::writer && input.row == settled ? std::nullopt : std::optional(settled);

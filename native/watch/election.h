@@ -68,6 +68,7 @@ class Election {
   static constexpr std::chrono::milliseconds kQuiet{750};         // more than the time between two health checks
   static constexpr std::chrono::seconds kGrace{60};               // for the clients of a former writer
   static constexpr std::chrono::seconds kUntilFirstCheck{12};
+  static constexpr std::chrono::seconds kMaxStepGap{5};  // after a longer one, the watcher may have missed checks
   static constexpr std::chrono::seconds kClaimTime{1};
   static constexpr std::chrono::seconds kMinClosingTime{3};
   static constexpr std::chrono::seconds kUntilNextAttempt{10};  // after a handover that has timed out
@@ -115,8 +116,8 @@ class Election {
   std::chrono::seconds handover_timeout_;
   Probes probes_;
   Role role_ = Role::other;
-  Time first_step_ = Time::max();
-  Time role_since_{}, last_write_{}, next_attempt_{};
+  std::optional<Time> last_step_;
+  Time running_since_{}, role_since_{}, last_write_{}, next_attempt_{};
   bool hands_over_ = false;
   bool has_known_writer_ = false;
   bool displaces_ = false;  // its last claim was against a writer that may still have clients

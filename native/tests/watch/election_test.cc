@@ -2,6 +2,7 @@
 
 #include <array>
 #include <random>
+#include <utility>
 
 #include <gtest/gtest.h>
 
@@ -166,6 +167,18 @@ TEST_F(Elections, LeaveAWriterThatLoadBalancersCannotReachButNotWhenTheyAreAllDo
   EXPECT_EQ(writer_after(1min), "0");
   members[2].checked = Checked::steadily;
   EXPECT_EQ(writer_after(3s), "2");
+}
+
+TEST_F(Elections, KeepAWriterWhoseWatcherHasMissedChecksBecauseItWasFrozen) {
+  proxies = {.addresses = {"192.0.2.1"}, .all_have_route = true};
+  auto frozen = std::exchange(members[0].watcher, std::nullopt);
+  run(20s);
+  members[0].watcher = std::move(frozen);
+  members[0].checked = Checked::earlier;
+  run(1s);
+  members[0].checked = Checked::steadily;
+  EXPECT_EQ(writer_after(1min), "0");
+  EXPECT_EQ(row.version, 1);
 }
 
 TEST_F(Elections, KeepADonorUntilThereIsABetterMember) {
