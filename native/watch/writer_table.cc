@@ -15,6 +15,7 @@ namespace {
 constexpr std::chrono::seconds kTimeout{2};
 constexpr std::chrono::seconds kLoginPause{10};
 constexpr std::chrono::seconds kMaxCreatePause{600};
+constexpr std::chrono::seconds kLoadTime{5};  // that a dump gets for this table
 // With short lock timeouts, at most one abandoned write waits in a server whose commits are held up.
 constexpr const char* kOpen =
     "SET NAMES utf8mb4, SESSION wsrep_sync_wait = 0, wsrep_dirty_reads = 0, autocommit = 1, sql_mode = '',"
@@ -30,6 +31,9 @@ constexpr const char* kCreate =
     " ENGINE = InnoDB CHARACTER SET utf8mb4";
 constexpr const char* kRead =
     "SELECT version, node, member, url, successor, challenged, offered FROM mysql.galera_writer WHERE id = 1";
+constexpr const char* kIsNew =
+    "SELECT 1 FROM information_schema.TABLES WHERE TABLE_SCHEMA = 'mysql' AND TABLE_NAME = 'galera_writer'"
+    " AND TIMESTAMPDIFF(SECOND, CREATE_TIME, NOW()) BETWEEN 0 AND 2";
 constexpr const char* kLocalWrites =
     "SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_STATUS"
     " WHERE VARIABLE_NAME IN ('wsrep_open_transactions', 'wsrep_replicated') ORDER BY VARIABLE_NAME";
@@ -66,6 +70,7 @@ Result<WriterIdentity> WriterTable::open(const Seen& seen) {
   if (seen.pid != 0 && std::exchange(pid_, seen.pid) != seen.pid) {
     filtered_ = filters_schema(server_options(pid_), "mysql");
     no_login_before_ = {};
+    last_row_ = {};
   }
   if (filtered_) return Error{"writer.sql", "binlog_do_db or binlog_ignore_db leaves out the schema mysql"};
   if (const std::string password = watch_password(directory_); std::exchange(password_, password) != password) {
@@ -100,6 +105,21 @@ SqlResult WriterTable::run(const std::string& statements) {
 }
 
 Result<WriterRow> WriterTable::read() {
+  auto row = select_row();
+  if (!row) return row;
+  if (Clock::now() >= no_use_before_ && was_replaced(*row)) no_use_before_ = Clock::now() + kLoadTime;
+  last_row_ = *row;
+  if (Clock::now() < no_use_before_) return Error{"writer.sql", "the table has just been dropped or replaced"};
+  return row;
+}
+
+// The dump of another cluster may have a higher version.
+bool WriterTable::was_replaced(const WriterRow& row) {
+  if (last_row_.version == 0 || row == last_row_) return false;
+  return row.version <= last_row_.version || !run(kIsNew).rows.empty();
+}
+
+Result<WriterRow> WriterTable::select_row() {
   const auto result = run(kRead);
   if (!result.ok() && result.error != kNoSuchTable) return error_of(result);
   if (result.rows.empty()) return WriterRow{};

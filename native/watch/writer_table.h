@@ -26,6 +26,9 @@ class WriterTable {
 
   // Returns what this member would write into the row.
   Result<WriterIdentity> open(const Seen& seen);
+  // Fails for some seconds after somebody has dropped or replaced the table, so that no watcher writes into a dump that
+  // is being loaded. The dump would fail on a table that exists again. Worse, it alters the table under LOCK TABLES,
+  // which deadlocks with a write from another member and stops all commits.
   Result<WriterRow> read();
   // Call it after `read`: the list of members is then at least as new as the row. False if that is not known.
   bool has_left(const std::string& node);
@@ -37,6 +40,8 @@ class WriterTable {
  private:
   using Clock = std::chrono::steady_clock;
 
+  Result<WriterRow> select_row();
+  bool was_replaced(const WriterRow& row);
   SqlResult create();
 
   const std::uint16_t health_port_;
@@ -48,6 +53,8 @@ class WriterTable {
   int pid_ = 0;  // of the server whose filters were read
   bool filtered_ = false;
   std::string replicated_;
+  WriterRow last_row_;
+  Clock::time_point no_use_before_{};
   Clock::time_point no_create_before_{};
   std::chrono::seconds create_pause_{1};
   SqlResult created_;
