@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 # A dump of all databases includes the table in which the watchers keep their writer.
-
 module Lab
   # The steps of dump-with-writer-table.
   class Scenario
