@@ -28,9 +28,17 @@ module Lab
     # A shutdown suspends all processes. The nsenter of a command that runs then suspends itself, too, and never reaps
     # its child, so the container cannot end.
     def resume_commands
-      Shell.try('pkill', '-CONT', '--parent', Process.pid.to_s, '--exact', 'nsenter')
+      children = Dir.glob('/proc/self/task/*/children').flat_map { |file| unless_ended { File.read(file).split } || [] }
+      children.each { |pid| unless_ended { Process.kill(:CONT, Integer(pid)) } }
       sleep POLL
     end
     private_class_method :resume_commands
+
+    def unless_ended
+      yield
+    rescue Errno::ENOENT, Errno::ESRCH
+      nil
+    end
+    private_class_method :unless_ended
   end
 end
