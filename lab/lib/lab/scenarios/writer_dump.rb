@@ -45,7 +45,9 @@ module Lab
     end
 
     note "the dump is another cluster's"
-    expect_dump_to_load(loader, dump.sub(/\(1,\d+,'[^']*'/, "(1,1000,'stranger'"), pause_before: 'ENABLE KEYS')
+    foreign = dump.sub(/\(1,\d+,'[^']*'/, "(1,1000,'stranger'")
+    expect foreign != dump, 'the dump has no row of a writer'
+    expect_dump_to_load(loader, foreign, pause_before: 'ENABLE KEYS')
     await_settled_writer
     expect_whole
   end

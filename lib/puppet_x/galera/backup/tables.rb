@@ -2,6 +2,7 @@
 
 require_relative '../mariadb/session'
 require_relative '../system/client_words'
+require_relative 'dump_wait'
 
 module PuppetX
   module Galera
@@ -37,12 +38,13 @@ module PuppetX
         rescue Puppet::Error => e
           raise unless number(e) == NO_TABLE
 
-          execute(CREATE + statements)
+          execute(DumpWait.before_create(REPOSITORIES, CLAIMS) + CREATE + statements)
         end
 
         # Whether the statement has changed a row.
         def change(statement)
-          query("#{statement}; SELECT ROW_COUNT()").last.first.to_i.positive?
+          wait = DumpWait.before_write(REPOSITORIES, CLAIMS)
+          query("#{wait} #{statement}; SELECT ROW_COUNT()").last.first.to_i.positive?
         rescue Puppet::Error => e
           raise unless LOST_RACE.include?(number(e))
 

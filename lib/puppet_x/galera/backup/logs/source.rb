@@ -3,6 +3,7 @@
 require_relative '../../system/account_files'
 require_relative '../../system/client_words'
 require_relative '../../mariadb/server'
+require_relative '../dump_wait'
 require_relative '../error'
 require_relative '../tables'
 require_relative '../../mariadb/sql'
@@ -116,8 +117,11 @@ module PuppetX
           end
 
           def write(sql)
-            result = @server.client.run('--execute', sql)
-            ClientWords.number(result.err) == NO_TABLE ? @server.client.run('--execute', "#{CREATE}; #{sql}") : result
+            timeout = Client::TIMEOUT + DumpWait::MAX_SECONDS
+            result = @server.client.run('--execute', "#{DumpWait.before_write(TABLE)} #{sql}", timeout: timeout)
+            return result unless ClientWords.number(result.err) == NO_TABLE
+
+            @server.client.run('--execute', "#{DumpWait.before_create(TABLE)} #{CREATE}; #{sql}", timeout: timeout)
           end
 
           def parse(text)
