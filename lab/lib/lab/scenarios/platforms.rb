@@ -35,13 +35,14 @@ module Lab
       end
     end
 
-    # What is written on any member is read on each.
+    # What is written on any member is read on each. Without wsrep_sync_wait a member may not have the table yet.
     def expect_rows_everywhere
-      Status.query(member(1), 'CREATE TABLE shop.written_on (name VARCHAR(20) PRIMARY KEY)')
+      synced = ->(machine, statement) { execute_sql(machine, "SET SESSION wsrep_sync_wait = 15; #{statement}") }
+      execute_sql(member(1), 'CREATE TABLE shop.written_on (name VARCHAR(20) PRIMARY KEY)')
       names = cluster.members.map(&:name)
-      cluster.members.each { |machine| Status.query(machine, "INSERT INTO shop.written_on VALUES ('#{machine.name}')") }
-      query = 'SET SESSION wsrep_sync_wait = 1; SELECT name FROM shop.written_on ORDER BY name'
-      read = cluster.members.to_h { |machine| [machine.name, Status.query(machine, query).to_s.split] }
+      cluster.members.each { |machine| synced.call(machine, "INSERT INTO shop.written_on VALUES ('#{machine.name}')") }
+      query = 'SELECT name FROM shop.written_on ORDER BY name'
+      read = cluster.members.to_h { |machine| [machine.name, synced.call(machine, query).flatten] }
       expect read.values.all?(names), "written on #{names.join(', ')}, read #{read}"
     end
   end
