@@ -139,6 +139,17 @@ tests:
         db1: { Galera_observe: { data: { <<: *held, release: 11.8.9 } } }
       expect: $right.to == 'db2'
 
+  an older patch release starts it, too, since it may have an older protocol:
+    - *formed
+    - run: [db1, db2, db3, db1, db2, db3]
+      resources:
+        Galera_observe: { data: *held }
+        Galera_member: *nobody
+        File: changed
+        Package: unchanged
+        db3: { Galera_observe: { data: { <<: *held, release: 10.11.9 } } }
+      expect: $right.to == 'db3'
+
   newer data counts for more than an older release:
     - *formed
     - run: [db1, db2, db3, db1, db2, db3]

@@ -24,6 +24,7 @@ Puppet::Type.newtype(:galera_observe) do
     | `busy` | whether the server is starting and still works on its data, as in a crash recovery |
     | `ended` | why the server has failed, according to systemd; undef if it has not, or is kept stopped |
     | `nobody_reached` | whether it failed only because no member that is Primary answered |
+    | `protocol_refused` | whether its last start failed because the other members use a newer Galera protocol; it is then kept stopped |
     | `held` | whether mariadbd is kept stopped |
     | `sql` | `ok`, `denied` (root cannot log in), `refused` (no usable answer) or `none` |
     | `sql_reason` | why it is `denied` or `refused`, and how to correct the former; else undef |

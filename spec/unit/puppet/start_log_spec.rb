@@ -78,6 +78,39 @@ RSpec.describe 'What a failed start wrote at once to the error log' do
     expect(observer.plan_data.values_at('held', 'unit_state', 'ended')).to eq([true, 'failed', nil])
   end
 
+  context 'when Galera has refused its protocol' do
+    before do
+      state.release
+      allow(unit).to receive(:look).and_return(look('activating').tap { |now| now.sub_state = 'auto-restart' })
+      allow(unit).to receive(:stop) { allow(unit).to receive(:look).and_return(look('inactive')) }
+      allow(PuppetX::Galera::Places).to receive(:new).and_return(instance_double(PuppetX::Galera::Places))
+      File.write(log, <<~LOG)
+        [Note] Starting MariaDB 10.11.19 as process 7
+        [ERROR] WSREP: an earlier error
+        [ERROR] WSREP: Group requested appl_proto_ver: 5, max supported by this node: 4.
+        #{"[Note] WSREP: Failed to establish connection\n" * 6}
+      LOG
+    end
+
+    def observed(parameters = {})
+      provider(:galera_observe, parameters).plan_data.values_at('protocol_refused', 'running', 'held', 'ended')
+    end
+
+    it "ends systemd's retries, and names the way out once" do
+      expect([observed, observed]).to match([[true, false, true, /upgrade MariaDB and Galera here/],
+                                             [true, false, true, nil]])
+    end
+
+    it 'stops nothing with noop' do
+      expect(observed(noop: true).first(3)).to eq([true, true, false])
+    end
+
+    it 'lets systemd retry after a later start has failed otherwise' do
+      File.write(log, "[Note] Starting MariaDB 11.8.10 as process 8\n[ERROR] out of memory\n", mode: 'a')
+      expect(observed).to eq([false, true, false, nil])
+    end
+  end
+
   def quote_this_start
     satisfy('quote this start alone') do |message|
       message.include?('unknown variable') && !message.include?('of an earlier start')

@@ -12,10 +12,10 @@ module Lab
     private
 
     # Members are shut down one after the other: without the last one nothing starts, and it starts the cluster.
-    def expect_back_from_staggered_outage(ledger)
-      stop_one_after_another(ledger)
+    def expect_back_from_staggered_outage(ledger, machines = cluster.members)
+      stop_one_after_another(ledger, machines)
       boot(*cluster.members)
-      expect_waiting_for(run_in_vain(member(1)), member(size).certname)
+      expect_waiting_for(run_in_vain(machines.first), machines.last.certname)
       expect_back(ledger, restarts: 1..1)
     end
 

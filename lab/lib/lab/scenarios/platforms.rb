@@ -89,7 +89,8 @@ Lab::Scenario.define 'one-of-each', 'members of five platforms form a cluster, r
     end
   end
   expect_rows_everywhere
-  expect_back_from_outage_of_all
+  # An older member stops last, so it starts the cluster. upgrade-locked-out has the other order.
+  keep_ledger { |ledger| expect_back_from_staggered_outage(ledger, cluster.members.reverse) }
 ensure
   self.class.spoilt = true # followers are so by files of their own
 end

@@ -144,6 +144,25 @@ module Lab
       upgrade_by_hand(*refused)
       expect_ok run_on(refused)
     end
+
+    # Debian's patch releases decide whether the protocols differ, so Galera's own log says what to expect.
+    def refused_by_protocol?(machine)
+      refused = -> { server_journal(machine).include?('Group requested appl_proto_ver') }
+      Shell.wait_until("#{machine.name} to join or be refused", seconds: UPGRADE_SECONDS, every: 2) do
+        component(machine) == 'Primary' || refused.call
+      end
+      refused.call
+    end
+
+    # The run and the status name the way out, and systemd no longer disturbs the others with further starts.
+    def expect_advice_to_upgrade(machine)
+      note await_status(/#{machine.certname} was refused.*\n +next: upgrade MariaDB and Galera there/)
+      run = run_agent(machine)
+      expect !run.ok? && run.output.include?('upgrade MariaDB and Galera here'), "#{machine.name} names no way out"
+      Shell.wait_until("#{machine.name} to be kept stopped", seconds: UPGRADE_SECONDS, every: 1) do
+        !machine.try('test', '-e', '/var/lib/galera-member/released').ok?
+      end
+    end
   end
 end
 
@@ -233,6 +252,26 @@ Lab::Scenario.define 'upgrade-outages', 'a second member dies in an upgrade; all
     note await_status(/\A\S+ healthy/, /\A(?!.*mariadb-upgrade)/m)
     expect releases_of(first) == [new, new], "db1 and its system tables have #{releases_of(first)}"
     workload.wait_for_rows(20)
+  end
+end
+
+Lab::Scenario.define 'upgrade-locked-out', 'after an outage only the upgraded member has the newest data' do
+  with_next_debian do |workload|
+    upgraded, *older = cluster.members
+    upgrade_by_hand(upgraded)
+    expect_ok run_agent(upgraded)
+    stop_one_after_another(workload, [*older, upgraded])
+    boot(*cluster.members)
+
+    refused = older.select { |machine| refused_by_protocol?(machine) }
+    note "Galera has refused #{refused.size} of the older members"
+    refused.each { |machine| expect_advice_to_upgrade(machine) }
+    workload.wait_for_rows(20)
+    upgrade_by_hand(*older)
+    expect_ok run_on(older)
+    await_one_release
+    expect_releases(new, new, new)
+    workload.wait_for_rows(5)
   end
 end
 

@@ -9,6 +9,7 @@ require_relative '../../../puppet_x/galera/resources/machine'
 require_relative '../../../puppet_x/galera/member/next_datadir'
 require_relative '../../../puppet_x/galera/member/peer_probe'
 require_relative '../../../puppet_x/galera/member/places'
+require_relative '../../../puppet_x/galera/member/protocol_refusal'
 require_relative '../../../puppet_x/galera/system/reach'
 require_relative '../../../puppet_x/galera/restore/swap'
 require_relative '../../../puppet_x/galera/tuning/capacity'
@@ -23,11 +24,12 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
   desc 'MariaDB run by systemd, on Linux.'
 
   def plan_data
+    refused, ended = check_protocol
     seen = observe
     note_synced(seen) if seen.values_at('cluster_status', 'local_state') == %w[Primary Synced]
     seen['held'] = false if in_service?(seen) && state.release
-    ended = end_of_server(seen)
-    seen.merge('run' => PuppetX::Plan::RunId.of(resource.catalog), 'ended' => ended,
+    ended ||= end_of_server(seen)
+    seen.merge('run' => PuppetX::Plan::RunId.of(resource.catalog), 'ended' => ended, 'protocol_refused' => refused,
                'nobody_reached' => PuppetX::Galera::StartWatch.nobody_reached?(ended),
                'unreachable' => unreachable(seen),
                'datadir' => datadir.path, 'error_log' => server.error_log, 'emergency' => emergency,
@@ -64,6 +66,15 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
     seen = PuppetX::Galera::Observation.new(unit: unit, datadir: datadir, state: state, server: server).to_h
     record(seen['verdict']) if seen['verdict'] && !resource.noop?
     seen
+  end
+
+  # Whether Galera refused the last start, and its errors unless the server was held already.
+  def check_protocol
+    refusal = PuppetX::Galera::ProtocolRefusal.new(unit: unit, server: server, state: state)
+    reason = refusal.find
+    ended = reason unless state.held?
+    refusal.end_retries if ended && !resource.noop?
+    [!reason.nil?, ended]
   end
 
   # A full disk is a common cause of a vote, and must not keep the member from reporting.

@@ -9,8 +9,12 @@ module PuppetX
     # Data that another release of MariaDB has had: while a cluster is upgraded there are two.
     module DataRelease
       MAKE_EMPTY = "create an empty one ('mariadb-install-db --user=mysql')"
+      NEWER_PROTOCOL = /Group requested \w+_proto_ver/.freeze
       # By mariadbd's own words.
       ADVICE = {
+        NEWER_PROTOCOL =>
+          'the running members use a newer Galera protocol than this one supports: upgrade MariaDB and Galera here ' \
+          "to their release with the package manager, and run 'puppet agent -t'",
         /State transfer request failed unrecoverably: Requested donor is not available/ =>
           'no member that this one may copy from is Synced. If the others have a newer MariaDB release, upgrade ' \
           'MariaDB on this member, too',

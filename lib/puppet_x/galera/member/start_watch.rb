@@ -42,7 +42,7 @@ module PuppetX
       RESTART_REQUIRED = /node restart required/.freeze
 
       # Decided upon by what is quoted, however much was said after it.
-      DECISIVE = Regexp.union(NOBODY_REACHED, AHEAD_OF_GROUP, NOTHING_SENT).freeze
+      DECISIVE = Regexp.union(NOBODY_REACHED, AHEAD_OF_GROUP, NOTHING_SENT, DataRelease::NEWER_PROTOCOL).freeze
 
       def self.nobody_reached?(reason)
         reason.to_s.match?(NOBODY_REACHED)
