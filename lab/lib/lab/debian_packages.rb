@@ -27,14 +27,21 @@ module Lab
         archives = File.join(dir, 'packages')
         FileUtils.mkdir_p(["#{dir}/lists/partial", "#{archives}/partial"])
         keyring = File.join(Roots.provide([from.name]).fetch(from.name), KEYRING)
-        File.write("#{dir}/sources.list",
-                   "deb [signed-by=#{keyring}] http://deb.debian.org/debian #{from.suite} main\n")
+        File.write("#{dir}/sources.list", sources(from.suite).gsub(/^deb /, "deb [signed-by=#{keyring}] "))
         apt = apt_get(dir, installed)
         Shell.run(*apt, 'update')
         Shell.run(*apt, '--download-only', '--no-install-recommends', *command)
         Shell.run('sh', '-c', 'cd "$1" && rm -r lock partial && dpkg-scanpackages . > Packages', 'sh', archives)
         File.rename(archives, path) unless File.directory?(path)
       end
+    end
+
+    # With security updates, as in the root trees and on users' machines
+    def sources(suite)
+      Roots::SOURCES.fetch(suite) do
+        ["deb http://deb.debian.org/debian #{suite} main",
+         "deb http://deb.debian.org/debian-security #{suite}-security main"]
+      end.join("\n")
     end
 
     def apt_get(dir, installed)
@@ -44,6 +51,6 @@ module Lab
                   'APT::Sandbox::User' => 'root' }
       ['apt-get', '-qq', *options.flat_map { |name, value| ['-o', "#{name}=#{value}"] }]
     end
-    private_class_method :download, :apt_get
+    private_class_method :download, :sources, :apt_get
   end
 end
