@@ -118,7 +118,7 @@ tests:
             data: &held { <<: *old, running: false, held: true, cluster_status: ~, local_state: ~, sql: none }
         db3: *down
       expect:
-        - release_notices()[0].next =~ /no way back .* if db2, db3 needs a full state transfer, upgrade MariaDB there/
+        - release_notices()[0].next =~ /no way back .* if db2, db3 cannot join, upgrade MariaDB there/
         - galera::host[db2]: donors($the_member_map) =~ /= no-donor-for-MariaDB-10.11$/
 
   a release with the new redo log does not copy from one with the old:

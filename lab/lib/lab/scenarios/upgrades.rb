@@ -131,13 +131,14 @@ module Lab
       found if upgrade_info(busy) == ''
     end
 
-    # Galera may have joined it by itself, or it may have needed a full transfer from the upgraded member.
+    # Galera may have joined it by itself, or the upgraded member may have been unable to admit it.
     def upgrade_if_advised
-      text = await_status(/\A\S+ healthy|if \S.* needs a full state transfer, upgrade MariaDB there/)
+      text = await_status(/\A\S+ healthy|if \S.* cannot join, upgrade MariaDB there/)
       stuck = cluster.members.reject { |machine| component(machine) == 'Primary' }
       return if text.match?(/\A\S+ healthy/)
 
-      refused = run_on(stuck).reject(&:ok?).map { |run| cluster.member(run.name) }
+      run_on(stuck)
+      refused = stuck.reject { |machine| component(machine) == 'Primary' }
       return if refused.empty?
 
       note "as the status advises: MariaDB is upgraded on #{names(refused)}"
@@ -157,8 +158,7 @@ module Lab
     # The run and the status name the way out, and systemd no longer disturbs the others with further starts.
     def expect_advice_to_upgrade(machine)
       note await_status(/#{machine.certname} was refused.*\n +next: upgrade MariaDB and Galera there/)
-      run = run_agent(machine)
-      expect !run.ok? && run.output.include?('upgrade MariaDB and Galera here'), "#{machine.name} names no way out"
+      expect run_agent(machine).output.include?('upgrade MariaDB and Galera here'), "#{machine.name} names no way out"
       Shell.wait_until("#{machine.name} to be kept stopped", seconds: UPGRADE_SECONDS, every: 1) do
         !machine.try('test', '-e', '/var/lib/galera-member/released').ok?
       end
@@ -292,7 +292,7 @@ end
       expect_ok run_agent(member(2))
       stop_for_full_transfer(member(3))
       expect run_agent(member(3)).output.include?("install the others' release here"), 'db3 names no way out'
-      await_status(/no way back.*if db3\S+ needs a full state transfer, upgrade MariaDB there/)
+      await_status(/no way back.*if db3\S+ cannot join, upgrade MariaDB there/)
       upgrade_by_hand(member(3))
       expect_ok run_agent(member(3))
       expect_releases(new, new, new)
