@@ -94,10 +94,10 @@ class Released : public testing::Test {
         members_.back()->manifest.override_options = values::HashBuilder().set("mysqld", section).build();
       }
     }
-    store_is_older_ = state == "51c0743a/one-in-maintenance";
+    // Its store is older than the saved state of db3.
+    if (state == "51c0743a/one-in-maintenance") world_.expect("knows messages that are not in this store");
     orchestrator_->start();
   }
-  bool store_is_older_ = false;                      // than the saved state of db3, which the orchestrator must notice
   void find_all() {
     for (std::size_t i = 0; i < 3; ++i) galera_.find(i, found_[i]);
   }
@@ -108,11 +108,7 @@ class Released : public testing::Test {
     while (std::any_of(members_.begin(), members_.end(), [](const auto& member) { return member->in_run(); })) {
       ASSERT_TRUE(world_.step());
     }
-    if (store_is_older_) {
-      EXPECT_THAT(world_.first_wrong(), HasSubstr("db3.lab.test Galera::Host[member]: knows messages that are not in this store"));
-    } else {
-      EXPECT_EQ(world_.first_wrong(), "");
-    }
+    EXPECT_EQ(world_.first_wrong(), "");
   }
   void expect_whole() {
     EXPECT_EQ(galera_.component_size(), 3U);
