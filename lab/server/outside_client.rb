@@ -1,15 +1,20 @@
 # frozen_string_literal: true
 
-# outside_client.rb OVERVIEW_URL PROXY ADDRESS...
+# outside_client.rb SETTINGS
 #
-# Once a second it reads the cluster's health, and writes through the proxy and to each member, with an ordinary
-# account on a new connection. It prints what happens as JSON lines until its input ends.
+# It prints what happens as JSON lines until its input ends. SETTINGS is a JSON object, and each key is optional:
+#   overview   a URL, from which it reads the cluster's health once a second
+#   members    addresses, to each of which it writes once a second, with an ordinary account on a new connection
+#   proxy      the same for the address of a proxy
+#   pools      by name, the address to which a client keeps its connections, with its driver's defaults
+#   ca         the file with which all clients verify the server
 
 require 'json'
 require 'mysql2'
 require 'net/http'
 
 TIMEOUT = 3
+SETTINGS = JSON.parse(ARGV.first)
 
 def health(url)
   body = Net::HTTP.start(url.host, url.port, nil, read_timeout: TIMEOUT) { |http| http.get(url.path).body }
@@ -18,10 +23,14 @@ rescue SystemCallError, IOError, Timeout::Error, JSON::ParserError => e
   { health: nil, reason: e.message }
 end
 
+def connect(address, **options)
+  options.update(sslca: SETTINGS['ca'], sslverify: true) if SETTINGS['ca']
+  Mysql2::Client.new(host: address, username: 'outside', password: 'outside', database: 'outside', **options)
+end
+
 def write(address)
-  client = Mysql2::Client.new(host: address, username: 'outside', password: 'outside',
-                              connect_timeout: TIMEOUT, read_timeout: TIMEOUT, write_timeout: TIMEOUT)
-  client.query("REPLACE INTO outside.writes VALUES ('#{address}', #{Time.now.to_f})")
+  client = connect(address, connect_timeout: TIMEOUT, read_timeout: TIMEOUT, write_timeout: TIMEOUT)
+  client.query("REPLACE INTO writes VALUES ('#{address}', #{Time.now.to_f})")
   { wrote: address }
 rescue Mysql2::Error => e
   { error: "#{address}: #{e.message}" }
@@ -29,20 +38,40 @@ ensure
   client&.close
 end
 
-def repeat
+# It holds the lock of its own row for a while, and reads what it has committed on its other connection.
+def order(name, address, pool)
+  pool << connect(address) while pool.size < 2
+  writer, reader = pool.rotate!
+  writer.query('BEGIN')
+  writer.query("INSERT INTO writes VALUES ('#{name}', 0) ON DUPLICATE KEY UPDATE at = at + 1")
+  event = { interrupted: true }
+  sleep rand(0.5..1.5)
+  writer.query("INSERT INTO orders VALUES (#{id = rand(2**62)})")
+  writer.query('COMMIT')
+  event = { committed: id }
+  event.merge(stale: reader.query("SELECT 1 FROM orders WHERE id = #{id}").none?)
+rescue Mysql2::Error => e
+  pool.each(&:close).clear
+  event.to_h.merge(error: e.message)
+end
+
+def repeat(pause = 1.0..1.0)
   Thread.new do
     loop do
       event = yield.merge(at: Process.clock_gettime(Process::CLOCK_MONOTONIC), time: Time.now.strftime('%T'))
       $stdout.syswrite("#{JSON.generate(event)}\n")
-      sleep 1
+      sleep rand(pause)
     end
   end
 end
 
 Thread.abort_on_exception = true
-url, proxy, *addresses = ARGV
-repeat { health(URI(url)) }
-repeat { write(proxy).merge(proxied: true) }
-addresses.each { |address| repeat { write(address) } }
+repeat { health(URI(SETTINGS['overview'])) } if SETTINGS['overview']
+repeat { write(SETTINGS['proxy']).merge(proxied: true) } if SETTINGS['proxy']
+SETTINGS['members']&.each { |address| repeat { write(address) } }
+SETTINGS['pools']&.each do |name, address|
+  pool = []
+  repeat(0.02..0.2) { order(name, address, pool).merge(pool: name) }
+end
 $stdin.read
 exit!(0) # a thread may wait for a frozen server

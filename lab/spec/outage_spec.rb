@@ -45,9 +45,9 @@ RSpec.describe Lab::Outage do
   end
 end
 
-RSpec.describe Lab::OutageSweep do
-  def plan(**options)
-    described_class.new(count: 30, **options).plan
+RSpec.describe Lab::OutagePlan do
+  def plan(seed:, only: 1..30, platforms: {}, **options)
+    described_class.new(seed, platforms).outages(only, **options)
   end
 
   it 'draws the same outages from the same seed, and others from another' do
@@ -60,7 +60,7 @@ RSpec.describe Lab::OutageSweep do
   end
 
   it 'draws every fault, circumstance and setting' do
-    drawn = described_class.new(count: 200, seed: 1).plan
+    drawn = plan(seed: 1, only: 1..200)
     expect(drawn.flat_map(&:departures).map(&:way).uniq).to match_array(Lab::Outage::WAYS.uniq)
     expect(drawn.map(&:orchestrator).uniq).to match_array(Lab::Outage::ORCHESTRATOR.uniq)
     expect(drawn.map(&:circumstance).uniq).to match_array(Lab::Outage::CIRCUMSTANCES.uniq)
@@ -78,8 +78,22 @@ RSpec.describe Lab::OutageSweep do
   end
 
   it 'lets no fault undo a habit, and gives an arbitrator none' do
-    habits = described_class.new(count: 200, seed: 1).plan.select(&:habit?)
+    habits = plan(seed: 1, only: 1..200).select(&:habit?)
     expect(habits.select { |one| [one.setup.arbitrator, *one.departures.map(&:name)].include?(one.subject) }).to eq([])
+  end
+
+  it 'draws each pair once, and every condition and event early' do
+    all = Lab::Pair::CONDITIONS.product(Lab::Pair::EVENTS)
+    drawn = described_class.new(1).pairs(1..all.size).map { |pair| [pair.condition, pair.event] }
+    expect(drawn).to match_array(all)
+    expect(drawn.first(all.transpose.map { |list| list.uniq.size }.max).flatten).to include(*all.flatten.uniq)
+  end
+
+  it 'takes a pair for a known fault only if that explains each broken rule' do
+    stub_const('Lab::Pair::KNOWN', [{ 'fault' => 'locks', 'pairs' => '*+{backup,rebuild}', 'rules' => %w[pools] }])
+    one, other = described_class.new(1).pairs(1..2, %w[dead_watcher+backup dead_watcher+switchover])
+    expect([one.known_faults(%i[pools]), one.known_faults(%i[pools rows]), other.known_faults(%i[pools])])
+      .to eq([%w[locks], [], []])
   end
 
   it 'draws outages for a cluster of one' do

@@ -5,10 +5,13 @@ require 'lab/outside_client'
 
 RSpec.describe Lab::OutsideClient do
   # One event a second: a write through the proxy or to a member, an error, or a status that is healthy or down.
-  def complaints(letters)
+  # A pooled client commits, reads a stale row, or is interrupted.
+  def complaints(letters, pools: [], **options)
     kinds = { 'w' => { 'wrote' => 'proxy1', 'proxied' => true }, 'm' => { 'wrote' => 'db1' },
-              'e' => { 'error' => 'denied' }, 'h' => { 'health' => 'healthy' }, 'd' => { 'health' => 'down' } }
-    described_class.new(letters.chars.map.with_index { |kind, at| kinds.fetch(kind).merge('at' => at) }).complaints
+              'e' => { 'error' => 'denied' }, 'h' => { 'health' => 'healthy' }, 'd' => { 'health' => 'down' },
+              'c' => { 'pool' => 'a', 'committed' => 1 }, 's' => { 'stale' => true }, 'i' => { 'interrupted' => true } }
+    events = letters.chars.map.with_index { |kind, at| kinds.fetch(kind).merge('at' => at) }
+    described_class.new(events, pools: pools).complaints(**options).values.flatten
   end
 
   it 'accepts a status that notices an outage in time' do
@@ -22,6 +25,11 @@ RSpec.describe Lab::OutsideClient do
   it 'complains of a proxy that fails while a member takes writes, but not during an outage' do
     expect(complaints("hw#{'m' * 16}w")).to match([/proxy's client failed for 16 s/])
     expect(complaints("hw#{'m' * 10}#{'e' * 20}#{'m' * 10}w")).to eq([])
+  end
+
+  it 'complains of a pool that hangs while others write, of stale reads, and of transactions that planned work cuts' do
+    expect(complaints("hw#{'wc' * 30}i", pools: %w[a b])).to match([/\Ab committed nothing for 59 s/])
+    expect(complaints('hwsi', planned: true)).to match([/1 reads missed/, /interrupted 1 /])
   end
 
   it 'does not pass without evidence' do

@@ -122,6 +122,16 @@ node /^proxy\d/ {
   }
 }
 
+node 'replica.lab.test' {
+  $backup = lookup('lab::backups').values[0]
+
+  class { 'galera::replica':
+    cluster    => lookup('lab::cluster'),
+    key        => Sensitive($backup['key']),
+    repository => $backup['repository'],
+  }
+}
+
 # The Puppet Server's host, which is the orchestrator's too.
 node 'puppet.lab.test' {
   class { 'galera::orchestrator':

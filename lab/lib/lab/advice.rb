@@ -17,6 +17,7 @@ module Lab
       restart: /'systemctl (?:re)?start[^']*'/,
       empty_datadir: /'mariadb-install-db[^']*'/,
       rebuild: /(?<!if its files are damaged, )'puppet galera rebuild (?![^']*--discard)[^']*'/,
+      compare: /'puppet galera compare[^']*'/,
       end_maintenance: /'puppet galera maintenance [^']* off[^']*'/,
       start: /'puppet galera start[^']*'/,
       run_agent: /'puppet agent -t'/,

@@ -91,6 +91,7 @@ module Lab
       from = Shell.now
       lines = []
       command = @machine.inside(*LIMIT, *@machine.puppet, *ARGUMENTS, *@arguments)
+      command += QuickPuppet.agent_arguments(@machine) if Machine.quick_puppet
       status = Open3.popen2e(*command) do |input, output, thread|
         input.close
         output.each_line do |line|

@@ -68,8 +68,7 @@ module Lab
     end
 
     # Members as new, and an orchestrator that knows nothing. The Puppet Server stays up, and the members keep their
-    # certificates and what modules brought them: what is slow to make and is not what scenarios are about. So do those
-    # that are not made again now: the CA still knows their names, and would give them no other certificate.
+    # certificates. So do those that are not made again now: the CA knows their names, and would give them no other.
     def fresh(count: members.length, installed: false)
       renew(Settings.member_names(count), instead_of: members, installed: installed)
       server.environment.write('cluster_size' => count)
@@ -79,7 +78,7 @@ module Lab
     # They go, with their disks, and have their certificates should they come again.
     def remove(machines)
       machines.select(&:exist?).each(&@before_removal) if @before_removal
-      Shell.in_parallel(machines) { |machine| keep_slow_things(machine) }
+      Shell.in_parallel(machines) { |machine| keep_certificate(machine) }
       Shell.in_parallel(machines, &:destroy)
     end
 
@@ -92,6 +91,7 @@ module Lab
         remove(instead_of)
         machines = names.map { |name| Machine.new(name) }
         machines.each { |machine| create_member(machine, trees.fetch(roots[machine.name])) }
+        machines.each { |machine| copy_plugins(machine) }
         machines.each(&:boot)
         machines.each(&:wait_until_booted)
         machines.each { |machine| start_database_at_boot(machine) } if installed
@@ -134,7 +134,7 @@ module Lab
       Machine.all_existing.each(&:destroy)
       forget_certificates
       FileUtils.rm_f([platforms_file, spoilt_file])
-      Network.down('bridge')
+      %w[client bridge].each { |name| Network.down(name) }
     end
 
     # It exists while scenarios must not reuse the cluster that is up.
@@ -175,7 +175,7 @@ module Lab
                      SmallMemory.option_file(platform) => SmallMemory::OPTIONS,
                      '/etc/apt/apt.conf.d/lab-sync' => APT_CONF,
                      '/etc/systemd/journald.conf.d/lab.conf' => JOURNAL_CONF)
-      slow_things(machine).each { |kept, path| copy(kept, path) if File.directory?(kept) }
+      copy(certificates(machine.name), ssl_directory(machine)) if File.directory?(certificates(machine.name))
     end
 
     # As after an installation by the catalog, which holds the server before its package comes: from the next boot on.
@@ -191,30 +191,28 @@ module Lab
       File.file?(File.join(ssl_directory(machine), 'private_keys', "#{machine.certname}.pem"))
     end
 
-    def keep_slow_things(machine)
-      return unless private_key?(machine)
-
-      slow_things(machine).each { |kept, path| copy(path, kept) if File.directory?(path) }
+    def keep_certificate(machine)
+      copy(ssl_directory(machine), certificates(machine.name)) if private_key?(machine)
     end
 
     def ssl_directory(machine)
       File.join(machine.disk, machine.platform.ssldir)
     end
 
-    # What a new disk is given again, each as where it is kept meanwhile and where it belongs.
-    def slow_things(machine)
-      { certificates(machine.name) => ssl_directory(machine),
-        Settings.path('plugins', machine.name) => File.join(machine.disk, machine.platform.plugindir) }
+    # The first pluginsync would download them one by one, for half a minute. The demo shows that it does.
+    def copy_plugins(machine)
+      plugins = File.join(server.machine.disk, server.environment.path('modules/galera/lib'))
+      copy(plugins, File.join(machine.disk, machine.platform.plugindir)) if File.directory?(plugins)
     end
 
-    # Where those of a member are kept while it has no disk.
+    # Where a member's certificates are kept while it has no disk.
     def certificates(*name)
       Settings.path('certificates', *name)
     end
 
     # They and the saved clusters are good for one CA only, which is made and removed with the server.
     def forget_certificates
-      FileUtils.rm_rf([certificates, Settings.path('plugins'), Settings.path('saved')])
+      FileUtils.rm_rf([certificates, Settings.path('saved')])
     end
 
     def copy(source, target)

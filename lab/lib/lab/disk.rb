@@ -16,7 +16,14 @@ module Lab
 
     class << self
       # The size of new disks, if not the usual one
-      attr_accessor :bytes
+      attr_reader :bytes
+
+      def with_gigabytes(count)
+        @bytes = count << 30
+        yield
+      ensure
+        @bytes = nil
+      end
     end
 
     # `dir`: the machine's directory.

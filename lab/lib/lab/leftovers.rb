@@ -13,6 +13,8 @@ module Lab
     }.freeze
     # Queues of the cluster's plan with one token that is taken and put back (plans/cluster/evidence.plan).
     STANDING = %w[losses_to_notice losses_to_overcome].freeze
+    # Their tokens are timers, and may outlast what they were set for.
+    TIMERS = %w[job_ends maintenance_ends pause_timers].freeze
 
     def initialize(cluster)
       @cluster = cluster
@@ -36,7 +38,7 @@ module Lab
         letter['reason'].to_s.end_with?('of the member that is gone')
       end
       found << "dead letters: #{letters}" unless letters.empty?
-      queues = (process['queues'] || {}).reject { |name, tokens| tokens.length == (STANDING.include?(name) ? 1 : 0) }
+      queues = process['queues'].to_h.reject { |name, all| TIMERS.include?(name) || all.length == STANDING.count(name) }
       found << "tokens nobody took: #{queues}" unless queues.empty?
       found.map { |text| "the orchestrator: #{text}" }
     end

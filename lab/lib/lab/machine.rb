@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'fileutils'
+require_relative 'network_card'
 require_relative 'quick_puppet'
 
 module Lab
@@ -28,8 +29,9 @@ module Lab
     end
 
     # A power cut of all these at one moment: their processes are gone, and so is what they had not synced. The
-    # processes end first, so that none sees its disk fail.
+    # processes end first, so that none sees its disk fail. No packet leaves a machine until it boots.
     def self.cut(machines)
+      machines.each { |machine| NetworkCard.new(machine.name).power_off }
       kill(machines)
       machines.each { |machine| machine.drive.lose_power }
       Shell.in_parallel(machines) { |machine| machine.drive.mount }
@@ -93,6 +95,7 @@ module Lab
       raise Error, "there is no machine #{name}; make it with: lab up" unless exist?
 
       Network.up(name)
+      NetworkCard.new(name).power_on
       sync # what the lab changed while the machine was off
       FileUtils.mkdir_p(journal_dir)
       pid = Process.fork { become_container }
@@ -126,6 +129,7 @@ module Lab
     def shut_down(unit = Settings::MARIADB_UNIT)
       try('timeout', STOP_SECONDS, 'systemctl', 'stop', unit)
       self.class.kill([self])
+      NetworkCard.new(name).power_off
       sync
     end
 
@@ -215,6 +219,10 @@ module Lab
     # The journal is not on the disk: scenarios and people read in it what happened right before a power cut.
     def journal_dir
       File.join(dir, 'journal')
+    end
+
+    def copy_journal(file)
+      File.write(file, Shell.try('journalctl', "--directory=#{journal_dir}", '--output=short-precise').out)
     end
 
     # What mariadbd has written to the journal, or to a file where the system has one. The machine may be off.

@@ -86,6 +86,15 @@ module Lab
       routes ? names.each { |name| restore_routes(name) } : heal
     end
 
+    # While the block runs, packets between these two go to a card that does not exist.
+    def sever(*names)
+      entries = names.permutation.map { |from, to| [namespace(from), Settings.address(to), 'dev', 'eth0'] }
+      entries.each { |space, *entry| Shell.run('ip', '-n', space, 'neigh', 'replace', *entry, 'lladdr', '2:0:0:0:0:1') }
+      yield
+    ensure
+      entries.each { |space, *entry| Shell.run('ip', '-n', space, 'neigh', 'del', *entry) }
+    end
+
     def block_routes(name, others)
       (others - [name]).each do |other|
         Shell.run('ip', '-n', namespace(name), 'route', 'replace', 'unreachable', Settings.address(other))

@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative 'module_fault'
+require_relative 'outage_course'
 
 module Lab
   # One outage as it was drawn: what the cluster is busy with or what an administrator did before, who goes and how,
@@ -58,6 +59,22 @@ module Lab
       @orchestrator_at = random.rand(0.0..BACK)
       @wait = WAITS.sample(random: random)
       @variant = random.rand(2)
+    end
+
+    def course(*arguments)
+      OutageCourse.new(self, *arguments)
+    end
+
+    def planned?
+      false
+    end
+
+    def known_faults(_rules)
+      []
+    end
+
+    def must_fail?
+      false
     end
 
     def departures

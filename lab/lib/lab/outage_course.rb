@@ -22,9 +22,13 @@ module Lab
     RESTARTS = 3
 
     # `seconds`: from when everything was back until the cluster was whole; nil if it never was.
-    attr_reader :operator, :seconds
+    # `complaints`: by rule, what went wrong meanwhile.
+    attr_reader :operator, :seconds, :complaints
 
-    def initialize(outage, cluster, workload)
+    # `clients`: as OutsideClient.watch yields them
+    def initialize(outage, cluster, workload, clients)
+      @clients = clients
+      @complaints = {}
       @outage = outage
       @server = cluster.server
       @workload = workload
@@ -120,15 +124,19 @@ module Lab
       split&.join
     end
 
+    def first_reading
+      ATTENDED.include?(@outage.circumstance) ? NEXT_READING : FIRST_READING
+    end
+
     # Returns what `seconds` is.
     def follow_advice
       from = advised_at = Shell.now
-      reading = from + (ATTENDED.include?(@outage.circumstance) ? NEXT_READING : FIRST_READING)
+      reading = from + first_reading
       until Shell.now > [from + WHOLE_SECONDS, advised_at + WITHOUT_ADVICE].min
         sleep SEEN_EVERY until (whole = @outage.setup.whole?) || Shell.now > reading
         seconds = Shell.now - from
         return seconds if operator.satisfied? && whole
-        next sleep(2) if Shell.now < reading # the status may lag
+        next sleep(4) if Shell.now < reading # the status may lag
 
         advised_at = Shell.now if operator.act
         reading = Shell.now + NEXT_READING

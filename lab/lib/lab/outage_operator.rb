@@ -44,8 +44,13 @@ module Lab
     end
 
     # The heading and the problems.
-    def last_status
-      [@status.out.lines.first, *Advice.paragraphs(@status.out), @status.err].join(' ').split.join(' ')
+    def current_status
+      status = galera('status')
+      [status.out.lines.first, *Advice.paragraphs(status.out), status.err].join(' ').split.join(' ')
+    end
+
+    def galera(action, *arguments)
+      execute(@server, *@server.puppet, 'galera', action, Settings::CLUSTER, *arguments)
     end
 
     private
@@ -74,6 +79,10 @@ module Lab
 
     def start(_step)
       galera('start', '--timeout', "#{COMMAND_SECONDS}s")
+    end
+
+    def compare(_step)
+      galera('compare')
     end
 
     def rebuild(step)
@@ -129,10 +138,6 @@ module Lab
 
     def on(names, *command)
       machines(names).each { |machine| execute(machine, 'timeout', COMMAND_SECONDS, *command) }
-    end
-
-    def galera(action, *arguments)
-      execute(@server, *@server.puppet, 'galera', action, Settings::CLUSTER, *arguments)
     end
 
     def execute(machine, *command)

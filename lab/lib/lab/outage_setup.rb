@@ -36,6 +36,27 @@ module Lab
       Status.whole?(servers, size: names.length)
     end
 
+    def proxy_names
+      ProxyHost::NAMES.take(1)
+    end
+
+    def replica; end
+
+    def workload(random)
+      Workload.new(servers, random: random)
+    end
+
+    # For lab/server/outside_client.rb
+    def clients
+      { members: servers.map(&:address), proxy: Settings.address(proxy_names.first) }
+    end
+
+    # Makes new machines. The block runs the members' agents.
+    def form(cluster)
+      cluster.fresh(count: names.length, installed: true)
+      yield
+    end
+
     # Writes the environment. `wait`: the time limit of agent runs. `settings`: more of the servers'.
     def declare(environment, wait: nil, settings: {})
       settings = BINARY_LOGS.merge(settings) if binary_logs

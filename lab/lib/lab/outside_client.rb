@@ -8,6 +8,8 @@ module Lab
   class OutsideClient
     # For so long the status may be good while no member takes a write, and the proxy may fail while one does.
     LIMIT_SECONDS = 15
+    # The same for a pooled connection. A server needs half a minute to notice a lost client, and to free its locks.
+    POOL_SECONDS = 45
     # Direct writes that are further apart had an outage between them.
     DIRECT_GAP = 5
     # The values of health for which `puppet galera status` exits with 0.
@@ -15,48 +17,94 @@ module Lab
     SETUP = <<~SQL
       CREATE DATABASE IF NOT EXISTS outside;
       CREATE TABLE IF NOT EXISTS outside.writes (address VARCHAR(40) PRIMARY KEY, at DOUBLE);
+      CREATE TABLE IF NOT EXISTS outside.orders (id BIGINT PRIMARY KEY);
       CREATE USER IF NOT EXISTS outside@'%' IDENTIFIED BY 'outside';
-      GRANT SELECT, INSERT, DELETE ON outside.* TO outside@'%'
+      GRANT SELECT, INSERT, UPDATE, DELETE ON outside.* TO outside@'%'
     SQL
 
-    # The client runs until the block ends, in the network of the server's host, also while that is off.
-    def self.watch(machines, proxy, log)
-      machines.first.run('mariadb', '--execute', SETUP)
-      command = ['nsenter', "--net=#{Network.namespace_path(Settings::SERVER)}", RbConfig.ruby,
-                 File.join(Settings.project_dir, 'lab/server/outside_client.rb'),
-                 "#{ToldStatus::LOOPBACK}/plan/v1/overview", proxy.address, *machines.map(&:address)]
-      IO.popen(command, 'w', out: log) { |_input| yield }
-      raise Error, "the outside client failed: see #{log}" unless Process.last_status.success?
-
-      new(File.foreach(log).map { |line| JSON.parse(line) })
+    # The clients run until the block ends, on a host of their own. The block gets a lambda that returns what they have
+    # seen so far.
+    def self.watch(setup, log)
+      setup.servers.each { |machine| Status.query(machine, 'KILL USER outside') } # an earlier outage may have left locks
+      setup.servers.first.run('mariadb', '--execute', SETUP)
+      Network.up('client')
+      seen = lambda do
+        new(File.foreach(log).grep(/\n/).map { |line| JSON.parse(line) }, pools: setup.clients.fetch(:pools, {}).keys)
+      end
+      run(Settings::SERVER, log, overview: "#{ToldStatus::LOOPBACK}/plan/v1/overview") do
+        run('client', log, **setup.clients) { yield seen }
+      end
+      seen.call
     end
 
-    # Each event has `at`, and `health`, `wrote` or `error`. Those of writes through the proxy have `proxied`.
-    def initialize(events)
+    def self.run(host, log, **settings, &block)
+      IO.popen(['nsenter', "--net=#{Network.namespace_path(host)}", RbConfig.ruby,
+                File.join(Settings.project_dir, 'lab/server/outside_client.rb'), JSON.generate(settings)],
+               'w', out: [log, 'a'], &block)
+      raise Error, "the outside client failed: see #{log}" unless Process.last_status.success?
+    end
+    private_class_method :run
+
+    # Each event has `at`, and `health`, `wrote`, `pool` or `error`. Those of writes through the proxy have `proxied`.
+    def initialize(events, pools: [])
       @events = events.sort_by { |event| event['at'] }
+      @pools = pools
+    end
+
+    # The ids in outside.orders that were acknowledged
+    def orders
+      @events.filter_map { |event| event['committed'] }
+    end
+
+    # Whether each pool has committed since then, or one has failed for too long.
+    def pools_judged?(since)
+      served = @events.select { |event| event['committed'] && event['at'] > since }.map { |event| event['pool'] }
+      (@pools - served).empty? || stalled_pools.any?
     end
 
     # The longest time from one good status to another, without a write or a bad status between them.
     def falsely_healthy_seconds
-      runs = @events.reject { |event| event.key?('error') }.chunk { |event| GOOD.include?(event['health']) }
+      runs = @events.reject { |event| event['error'] || event['pool'] }.chunk { |event| GOOD.include?(event['health']) }
       runs.map { |good, events| good ? events.last['at'] - events.first['at'] : 0 }.max.to_f
     end
 
-    # The longest time in which direct clients wrote, and the proxy's client did not.
     def proxy_lag_seconds
-      runs = @events.select { |event| event['wrote'] }.slice_when do |one, other|
-        other['proxied'] || other['at'] - one['at'] > DIRECT_GAP
-      end
-      runs.map { |events| events.last['at'] - events.first['at'] }.max.to_f
+      lag { |event| event['wrote'] && event['proxied'] }
     end
 
-    def complaints
+    # By rule. During `planned` work, no transaction may be interrupted.
+    def complaints(planned: false)
+      stale, interrupted = %w[stale interrupted].map { |key| @events.count { |event| event[key] } }
+      seconds = proxy_lag_seconds.round
+      { status: complaints_of_status, pools: stalled_pools,
+        proxy: [("the proxy's client failed for #{seconds} s while a direct one wrote" if seconds > LIMIT_SECONDS)],
+        reads: [("#{stale} reads missed the client's own write" if stale.positive?)],
+        transactions: [("planned work interrupted #{interrupted} transactions" if planned && interrupted.positive?)] }
+        .transform_values(&:compact)
+    end
+
+    private
+
+    def complaints_of_status
       seconds = falsely_healthy_seconds
-      lag = proxy_lag_seconds
       [('the outside client never wrote' if @events.none? { |event| event['wrote'] }),
        ('the outside client never saw a good status' if @events.none? { |event| GOOD.include?(event['health']) }),
-       ("the proxy's client failed for #{lag.round} s in which a direct one could write" if lag > LIMIT_SECONDS),
-       ("the status was good for #{seconds.round} s in which no client could write" if seconds > LIMIT_SECONDS)].compact
+       ("the status was good for #{seconds.round} s in which no client could write" if seconds > LIMIT_SECONDS)]
+    end
+
+    def stalled_pools
+      @pools.filter_map do |pool|
+        seconds = lag { |event| event['committed'] && event['pool'] == pool }
+        "#{pool} committed nothing for #{seconds.round} s while other clients wrote" if seconds > POOL_SECONDS
+      end
+    end
+
+    # The longest time in which clients wrote, without an event for which the block is true.
+    def lag
+      runs = @events.select { |event| event['wrote'] || yield(event) }.slice_when do |one, other|
+        yield(other) || other['at'] - one['at'] > DIRECT_GAP
+      end
+      runs.map { |events| events.last['at'] - events.first['at'] }.max.to_f
     end
   end
 end

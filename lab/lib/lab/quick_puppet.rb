@@ -13,6 +13,14 @@ module Lab
       "--bind=#{FileUtils.mkdir_p(Settings.path('bytecode')).first}:/var/cache/lab-bytecode"
     end
 
+    # Pluginsync costs the agent and the server seconds to find out that nothing has changed.
+    def self.agent_arguments(machine)
+      environments = File.join(Machine.new(Settings::SERVER).disk, File.dirname(Settings::ENVIRONMENT_DIR))
+      sources = Dir.glob("#{environments}/*/*modules/*/lib")
+      current = sources.one? && Shell.try('diff', '-rq', *sources, machine.disk + machine.platform.plugindir).ok?
+      current ? ['--pluginsignore=*'] : []
+    end
+
     def self.command(machine)
       options = FILES.map do |file|
         path = "/usr/local/lib/#{File.basename(file)}"

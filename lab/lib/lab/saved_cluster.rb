@@ -10,8 +10,9 @@ module Lab
   class SavedCluster
     WHOLE_SECONDS = 120
 
-    # For what the server declares now, and these members.
-    def initialize(cluster, names)
+    # For what the server declares now, and these members. A `replica` is saved with them, and so is the repository.
+    def initialize(cluster, names, replica: nil)
+      @replica = replica
       @cluster = cluster
       @server = cluster.server
       @machines = names.map { |name| Machine.new(name) }
@@ -30,7 +31,10 @@ module Lab
       FileUtils.rm_rf(unfinished)
       FileUtils.mkdir_p(unfinished)
       Shell.step('cluster: saved') do
-        paused { Shell.in_parallel(@machines) { |machine| machine.save(File.join(unfinished, machine.name)) } }
+        paused do
+          Shell.in_parallel(all) { |machine| machine.save(File.join(unfinished, machine.name)) }
+          copy_repository(Settings.repository_dir, "#{unfinished}/repository")
+        end
         @server.save_store(File.join(unfinished, 'store'))
         wait_until_whole
       end
@@ -41,12 +45,13 @@ module Lab
     # them, and would be applied for nothing.
     def restore
       Shell.step('cluster: restored') do
-        @cluster.remove(@cluster.members)
+        @cluster.remove([*@cluster.members, *@replica])
+        copy_repository("#{@dir}/repository", Settings.repository_dir)
         @server.environment.write('cluster_size' => @machines.length)
         @server.forget_cluster(restore: File.join(@dir, 'store'))
         yield
-        Shell.in_parallel(@machines) { |machine| machine.restore(File.join(@dir, machine.name)) }
-        @machines.each(&:boot)
+        Shell.in_parallel(all) { |machine| machine.restore(File.join(@dir, machine.name)) }
+        all.each(&:boot)
         wait_until_whole
         @machines.each(&:wait_until_booted)
       end
@@ -54,11 +59,22 @@ module Lab
 
     private
 
+    def all
+      [*@machines, *@replica]
+    end
+
+    def copy_repository(source, target)
+      return unless @replica
+
+      FileUtils.rm_rf(Dir.glob("#{target}/*"))
+      Shell.run('cp', '-aT', source, target)
+    end
+
     def paused
-      @machines.each { |machine| machine.run('pkill', '-STOP', '-x', 'mariadbd') }
+      all.each { |machine| machine.run('pkill', '-STOP', '-x', 'mariadbd') }
       yield
     ensure
-      @machines.each { |machine| machine.try('pkill', '-CONT', '-x', 'mariadbd') }
+      all.each { |machine| machine.try('pkill', '-CONT', '-x', 'mariadbd') }
     end
 
     def wait_until_whole

@@ -167,11 +167,12 @@ module Lab
     end
 
     # Those of the cluster that is there; nil if it is not whole, or not as wanted. An earlier command leaves the usual
-    # ones, or marks its cluster as spoilt.
+    # ones, with or without `manual_runs`, or marks its cluster as spoilt.
     def running_values
       return unless as_wanted? && ClusterTable.new(cluster).complaints.empty?
 
-      self.class.runs_with || {}
+      manual = member(1).try('pgrep', '-f', 'galera-watch.* --no-agent-runs').ok?
+      self.class.runs_with || (manual ? Environment::MANUAL_RUNS : {})
     end
 
     # Without `fresh`, the running cluster gets the values, and is not saved.
@@ -290,14 +291,7 @@ module Lab
     end
 
     def keep_journals
-      cluster.members.select(&:running?).each do |machine|
-        File.write(File.join(log_dir, "#{machine.name}.journal"),
-                   machine.try('journalctl', '--no-pager', '-n', '400').out)
-      end
-      return unless server.machine.running?
-
-      File.write(File.join(log_dir, 'orchestrator.journal'),
-                 server.machine.try('journalctl', '-u', Server::ORCHESTRATOR_UNIT, '--no-pager', '-n', '400').out)
+      Machine.all_existing.each { |machine| machine.copy_journal(File.join(log_dir, "#{machine.name}.journal")) }
     end
   end
 end

@@ -6,10 +6,9 @@ module Lab
   # The command line of lab/scenarios.
   module ScenarioRunner
     USAGE = <<~TEXT
-      lab/scenarios [--list] [--platform [MEMBER=]PLATFORM]... [--labs N] [NAME...]: run named scenarios, or all, on the
-      lab's real machines. Makes the lab first if it is not up. --platform says what members are made as, as for
-      `lab/lab up`, where the scenario is not about that itself. --labs has several labs share the work: two are a third
-      quicker than one on two cores. Exits 0 only if all passed; the last line says how many did.
+      lab/scenarios [--list] [--platform [MEMBER=]PLATFORM]... [NAME...]: run named scenarios, or all, on the lab's real
+      machines. Makes the lab first if it is not up. --platform says what members are made as, as for `lab/lab up`, where
+      the scenario is not about that itself. Exits 0 only if all passed; the last line says how many did.
     TEXT
 
     module_function
@@ -18,13 +17,13 @@ module Lab
       return help if (argv & %w[-h --help help]).any?
       return list if argv == ['--list']
 
-      names, labs = take_options(argv)
+      names = take_options(argv)
       unknown = names - Scenario::REGISTRY.keys
       return complain(unknown) unless unknown.empty?
 
       raise Error, 'must be run as root' unless Process.uid.zero?
 
-      run(names.empty? ? Scenario::REGISTRY.keys : names, labs)
+      run(names.empty? ? Scenario::REGISTRY.keys : names)
     rescue OptionParser::ParseError => e
       warn "scenarios: #{e.message}"
       2
@@ -33,18 +32,11 @@ module Lab
       1
     end
 
-    # Returns the names of scenarios, which are what is left, and how many labs there are to be.
+    # Returns the names of scenarios.
     def take_options(argv)
-      chosen = {}
-      labs = 1
       parser = OptionParser.new
-      parser.on('--platform [MEMBER=]PLATFORM') { |value| chosen.update(Platform.choice(value)) }
-      parser.on('--labs N', Integer) { |number| labs = number }
-      names = parser.parse(argv)
-      raise OptionParser::InvalidArgument, "--labs #{labs}: there must be one at least" unless labs.positive?
-
-      Scenario.platforms = chosen
-      [names, labs]
+      parser.on('--platform [MEMBER=]PLATFORM') { |value| Scenario.platforms.update(Platform.choice(value)) }
+      parser.parse(argv)
     end
 
     def help
@@ -62,30 +54,13 @@ module Lab
       2
     end
 
-    def run(names, labs)
-      lines = if labs == 1
-                [].tap { |results| in_this_lab(names) { |line| results << line } }
-              else
-                side_by_side(names, labs)
-              end
+    def run(names)
+      cluster = Cluster.new
+      prepare(cluster)
+      lines = remember_spoilt_cluster(cluster.spoilt_file) { names.map { |name| judge(Scenario::REGISTRY[name]) } }
       passed = lines.count { |line| line.start_with?('passed') }
       puts '', lines, "#{passed} passed, #{lines.length - passed} failed"
       passed == names.length ? 0 : 1
-    end
-
-    def side_by_side(names, labs)
-      lines = SideBySide.lines(labs, names) { |own, tell| in_this_lab(own) { |line| tell.puts line } }
-      lost = names.reject { |name| lines.any? { |line| line.split[1] == name } }
-      lines + lost.map { |name| "FAILED  #{name} (its lab ended, see #{SideBySide.log} and those beside it)" }
-    end
-
-    # Yields the line about each.
-    def in_this_lab(names)
-      cluster = Cluster.new
-      prepare(cluster)
-      remember_spoilt_cluster(cluster.spoilt_file) do
-        names.each { |name| yield judge(Scenario::REGISTRY.fetch(name)) }
-      end
     end
 
     # A cluster that scenarios may continue with gets a new release by one agent run.
@@ -104,9 +79,11 @@ module Lab
     def remember_spoilt_cluster(mark)
       Scenario.spoilt = File.exist?(mark)
       FileUtils.touch(mark)
-      yield
+      result = yield
       # A scenario that removes the lab removes the mark, too.
-      Scenario.spoilt || Scenario.runs_with&.any? ? FileUtils.touch(mark) : FileUtils.rm_f(mark)
+      usual = !Scenario.spoilt && Scenario.runs_with.to_h <= Environment::MANUAL_RUNS
+      usual ? FileUtils.rm_f(mark) : FileUtils.touch(mark)
+      result
     end
 
     # Returns the line that says whether it passed.

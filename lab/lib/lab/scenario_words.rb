@@ -30,12 +30,6 @@ module Lab
       keep_ledger(&block)
     end
 
-    # The same, and it ends `manual_runs`.
-    def with_watchers(&block)
-      formed_cluster(WATCHED)
-      keep_ledger(&block)
-    end
-
     # The same as in production: an application's transactions, and watchers that start agent runs.
     def with_workload(&block)
       formed_cluster(WATCHED)

@@ -32,6 +32,8 @@ module Lab
     # it would be thrown away and made again all the time.
     JAVA_ARGS = '-Xms256m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ' \
                 '-XX:+UseTransparentHugePages -Djruby.logger.class=com.puppetlabs.jruby_utils.jruby.Slf4jLogger'
+    # On a busy host, the package's five minutes end each start before it is through, and systemd begins another.
+    START_LIMIT = "[Service]\nTimeoutStartSec=30min\n"
     R10K_CONF = <<~CONF
       ---
       cachedir: #{R10K_CACHE}
@@ -170,10 +172,6 @@ module Lab
       YAML.safe_load(File.read(file).gsub(/ !ruby\S+/, ''), permitted_classes: [Symbol, Time], aliases: true)
     end
 
-    def forget_reports
-      machine.run('rm', '-rf', REPORTS_DIR)
-    end
-
     # Whether its own agent run would have nothing to do
     def up_to_date?
       applied?(what_is_declared) && machine.try('systemctl', 'is-active', '--quiet', ORCHESTRATOR_UNIT).ok?
@@ -201,6 +199,7 @@ module Lab
       machine.create(platform, root,
                      '/etc/puppet/puppet.conf' => PUPPET_CONF, '/etc/r10k.yaml' => R10K_CONF,
                      '/etc/systemd/system/lab-forge.service' => FORGE_UNIT,
+                     '/etc/systemd/system/puppetserver.service.d/lab.conf' => START_LIMIT,
                      '/etc/facter/facter.conf' => Cluster::FACTER_CONF,
                      "#{FORGE_DIR}/forge.rb" => File.read(File.join(Settings.project_dir, 'lab/server/forge.rb')))
       edit('/etc/default/puppetserver') { |text| text.sub(/^JAVA_ARGS=.*$/, "JAVA_ARGS=\"#{JAVA_ARGS}\"") }

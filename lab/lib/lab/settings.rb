@@ -14,7 +14,7 @@ module Lab
     NETWORK = '10.99.0'
     SERVER = 'puppet'
     # Machines that only some scenarios make, with the last number of their address.
-    OTHER_HOSTS = { 'standby' => 3, 'pg' => 4, 'proxy1' => 5, 'proxy2' => 6 }.freeze
+    OTHER_HOSTS = { 'standby' => 3, 'pg' => 4, 'proxy1' => 5, 'proxy2' => 6, 'replica' => 7, 'client' => 8 }.freeze
     CLUSTER = 'cluster_1'
     MAX_MEMBERS = 9
     MARIADB_UNIT = 'mariadb.service'

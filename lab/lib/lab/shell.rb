@@ -69,6 +69,13 @@ module Lab
       end
     end
 
+    # The same, where it is no error if the time runs out.
+    def within?(seconds)
+      deadline = now + seconds
+      sleep 0.5 until (reached = yield) || now > deadline
+      reached
+    end
+
     # Runs the block for each item at the same time and returns the results in the order of the items. The first
     # exception is raised once all have ended, so that no thread is left behind half way.
     def in_parallel(items)

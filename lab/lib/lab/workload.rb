@@ -35,7 +35,9 @@ module Lab
     # For an application that moves to other servers
     attr_writer :machines
 
-    def initialize(machines, random: Random.new)
+    # `rest`: further seconds between two transactions of a client
+    def initialize(machines, random: Random.new, rest: 0)
+      @rest = rest
       @machines = machines
       @random = random
       @history = WorkloadHistory.new
@@ -52,7 +54,7 @@ module Lab
       history.start_timing
       threads = @machines.map do |machine|
         client = WorkloadClient.new(machine, history, Random.new(@random.rand(2**32)))
-        Thread.new { client.run_until { over } }
+        Thread.new { client.run_until(@rest) { over } }
       end
       yield
     ensure

@@ -27,9 +27,9 @@ module Lab
       @random = random
     end
 
-    def run_until
+    def run_until(rest)
       until yield
-        sleep @random.rand(PAUSE)
+        sleep rest + @random.rand(PAUSE)
         next unless connected?
 
         transaction = @history.begin_on(@name)

@@ -68,33 +68,28 @@ module Lab
   end
 end
 
-Lab::Scenario.define 'orchestrator-down-for-a-member', 'a member of a cluster gets a warning, and its run ends well' do
-  manual_runs
-  formed_cluster
-  begin
-    server.stop_orchestrator
-    run = expect_databases_untouched { run_agent(member(1)) }
-    expect_ok run
-    expect run.output.match?(/^Warning: .*orchestrator/i), 'no warning tells that the orchestrator cannot be reached'
-    expect run.seconds < 60, "the run took #{run.seconds.round} s: it waited for the orchestrator, with all in place"
-  ensure
-    server.start_orchestrator
-  end
-  expect_ok run_agent(member(1))
-  expect_whole
-end
-
-Lab::Scenario.define 'orchestrator-down-for-a-stranger', 'who is not yet in fails its host resource, then completes' do
+Lab::Scenario.define 'parts-missing', 'no orchestrator or library: a new node fails one resource; a member warns' do
   manual_runs
   fresh_cluster('member_parameters' => { 'wait' => 10 })
+  server.stop_orchestrator
+  expect_only_host_failed run_agent(member(1)), saying: /#{Lab::Settings::ORCHESTRATOR_PORT}/
+  server.start_orchestrator
+  change({})
   begin
-    server.stop_orchestrator
-    expect_only_host_failed run_agent(member(1)), saying: /#{Lab::Settings::ORCHESTRATOR_PORT}/
+    server.machine.run('mv', library = server.environment.path('modules/galera/lib/puppet_x/galera/native'), '/root')
+    expect_only_host_failed run_agent(member(2)), saying: /plan_engine\.so/
   ensure
-    server.start_orchestrator
+    server.machine.run('mv', '/root/native', library)
   end
-  server.environment.write('cluster_size' => Lab::Scenario::MEMBERS)
   expect_ok run_together
+  expect_whole
+
+  server.stop_orchestrator
+  run = expect_databases_untouched { run_agent(member(1)) }
+  expect run.output.match?(/^Warning: .*orchestrator/i), 'no warning tells that the orchestrator cannot be reached'
+  expect run.seconds < 60, "the run took #{run.seconds.round} s: it waited for the orchestrator, with all in place"
+  server.start_orchestrator
+  expect_ok [run, run_agent(member(1))]
   expect_whole
 end
 
@@ -102,19 +97,6 @@ Lab::Scenario.define 'unknown-cluster', 'who is of an undeclared cluster says wh
   manual_runs
   fresh_cluster('cluster' => 'cluster_that_nobody_declared', 'member_parameters' => { 'wait' => 10 })
   expect_only_host_failed run_agent(member(1)), saying: /cluster_that_nobody_declared.*#{Lab::Settings::CLUSTER}/
-end
-
-Lab::Scenario.define 'library-missing', 'without the native library: one clear error, and the rest is applied' do
-  manual_runs
-  fresh_cluster
-  begin
-    server.machine.run('rm', '-r', server.environment.path('modules/galera/lib/puppet_x/galera/native'))
-    expect_only_host_failed run_agent(member(1)), saying: /plan_engine\.so/
-  ensure
-    server.reinstall_module(Lab::Release.find)
-  end
-  expect_ok run_together
-  expect_whole
 end
 
 Lab::Scenario.define 'agent-killed', 'kill -9 of an agent, again and again, in the middle: the next run goes on' do

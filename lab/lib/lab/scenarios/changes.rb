@@ -55,48 +55,20 @@ module Lab
   end
 end
 
-Lab::Scenario.define 'rolling-restart',
-                     'a refreshed service restarts member by member, and rows are written all the time' do
+Lab::Scenario.define 'rolling-restart', 'a refresh, a setting and a newer package each restart the members in turn' do
   with_ledger do |ledger|
-    ledger.wait_for_rows(10)
-    before = database_pids
-    change('extra_settings' => 'max_connections = 222')
-    run_until_settled
-    expect_restarted_by_turns(before)
-    cluster.members.each do |machine|
-      found = Lab::Status.query(machine, 'SELECT @@max_connections').to_s.strip
-      expect found == '222', "#{machine.name} runs with max_connections #{found}"
-    end
-    expect_left_in_order(ledger)
-    expect_whole
-  end
-end
-
-Lab::Scenario.define 'rolling-settings', 'another parameter of the member restarts them by turns' do
-  with_workload do |ledger|
-    ledger.wait_for_rows(10)
-    before = database_pids
-    change('member_parameters' => { 'override_options' => { 'mysqld' => { 'back_log' => 333 } } })
-    run_until_settled
-    expect_restarted_by_turns(before)
-    expect_whole
-  end
-end
-
-Lab::Scenario.define 'rolling-upgrade', 'a newer package of the database server: members are upgraded by turns' do
-  with_ledger do |ledger|
-    ledger.wait_for_rows(10)
     offer_newer_package
-    before = database_pids
-    change('member_parameters' => { 'package_ensure' => 'latest' })
-    run_until_settled
-    expect_restarted_by_turns(before)
-    cluster.members.each do |machine|
-      version = machine.run('dpkg-query', '--show', '--showformat=${Version}', 'mariadb-server')
-      expect version.end_with?(Lab::Scenario::NEWER), "#{machine.name} has mariadb-server #{version}"
+    setting = { 'override_options' => { 'mysqld' => { 'back_log' => 99 } } }
+    [{}, setting, setting.merge('package_ensure' => 'latest')].each do |parameters|
+      before = database_pids
+      change('extra_settings' => 'max_connections = 222', 'member_parameters' => parameters)
+      run_until_settled
+      expect_restarted_by_turns(before)
+      expect_whole
     end
+    expect_everywhere 'SELECT @@max_connections, @@back_log', /\A222\s99\z/
+    expect upgraded_members.size == size, "only #{names(upgraded_members)} was upgraded"
     expect_left_in_order(ledger)
-    expect_whole
   end
 end
 

@@ -1,36 +1,23 @@
 # frozen_string_literal: true
 
+require_relative '../site_certificate'
+
 # The site's certificate for database clients.
 module Lab
   # What these have in common.
   class Scenario
-    CLIENT_TLS = { 'certificate' => '/etc/site/db.pem', 'key' => '/etc/site/db.key',
-                   'names' => ['proxy1.lab.test'] }.freeze
-
     private
 
-    # Returns its path without an extension.
-    def issue_certificate(name, issuer = nil, key: 'rsa:2048')
-      path = File.join(log_dir, name)
-      signer = issuer ? ['-CA', "#{issuer}.pem", '-CAkey', "#{issuer}.key"] : []
-      Shell.run('openssl', 'req', '-x509', '-newkey', key, '-nodes', '-days', '90', '-subj', "/CN=#{name}",
-                '-addext', "subjectAltName=DNS:#{name}", '-keyout', "#{path}.key", '-out', "#{path}.pem", *signer)
-      path
+    def issue_certificate(name, *issuer, **options)
+      SiteCertificate.issue(File.join(log_dir, name), *issuer, **options)
     end
 
     # As with a public CA, the server has to send an intermediate certificate. Returns the root's.
     def give_site_certificate(name, **options)
       root = issue_certificate('root')
       intermediate = issue_certificate('intermediate', root)
-      write_site_files(issue_certificate(name, intermediate, **options), intermediate)
+      SiteCertificate.install(cluster.members, issue_certificate(name, intermediate, **options), intermediate)
       File.read("#{root}.pem")
-    end
-
-    def write_site_files(own, *issuers)
-      cluster.members.each do |machine|
-        machine.write(CLIENT_TLS['certificate'], [own, *issuers].map { |path| File.read("#{path}.pem") }.join)
-        machine.write(CLIENT_TLS['key'], File.read("#{own}.key"), mode: 0o600)
-      end
     end
 
     def verifies_with?(authority)
@@ -42,7 +29,7 @@ module Lab
 
     def expect_short_chain_refused(last_good)
       own = issue_certificate('proxy1.lab.test', File.join(log_dir, 'intermediate'))
-      write_site_files(own)
+      SiteCertificate.install(cluster.members, own)
       expect run_together.none?(&:ok?), 'a run has accepted a renewal without its intermediate'
       await_status(/db1\S+ cannot use .* lacks the certificate of the issuer CN=intermediate/)
       expect verifies_with?(last_good), 'the last good chain is gone'
@@ -59,7 +46,7 @@ module Lab
   Scenario.define 'client-tls', "clients verify the proxy's name; a renewal needs no restart; a wrong one is refused" do
     behind_proxies do
       first = give_site_certificate('proxy1.lab.test')
-      change(Scenario::PROXIED.merge('member_parameters' => { 'client_tls' => Scenario::CLIENT_TLS }))
+      change(Scenario::PROXIED.merge('member_parameters' => { 'client_tls' => SiteCertificate::PARAMETER }))
       keep_ledger { run_until_settled }
       expect verifies_with?(first), 'a client cannot verify the certificate through the proxy'
       expect_databases_untouched do

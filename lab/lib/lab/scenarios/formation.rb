@@ -52,10 +52,13 @@ Lab::Scenario.define 'formation-one-state', 'the same snapshot everywhere: a who
   fresh_cluster('member_parameters' => { 'wait' => 5 })
   stranger = member(3)
   server.environment.write_node(stranger.certname, 'member_kind' => 'galera::follower')
-  expect_ok run_agent(stranger)
+  expect_ok first = run_agent(stranger)
+  expect first.output.match?(/waiting for/i), 'the first run of the follower does not say what it waits for'
+  expect Lab::Status.wsrep(stranger).nil?, 'the follower runs a database although there is no leader'
   write_by_hand(stranger)
   [1, 2, 3].each { |number| expect_ok run_agent(member(number)) }
   expect_whole
+  expect role_of(stranger).to_i.positive?, 'the follower has become the leader'
   whole = cluster.members.select { |machine| whole_transfer?(machine) }
   expect whole.map(&:name) == [stranger.name], "all of the state went to #{whole.map(&:name).join(', ')}"
   sums = cluster.members.map { |machine| Lab::Status.query(machine, 'CHECKSUM TABLE shop.products, shop.orders') }
@@ -80,23 +83,4 @@ Lab::Scenario.define 'second-run', 'a second run on all members: exit codes 0, n
   formed_cluster
   expect_second_run_changes_nothing
   expect_documented_defaults(member(1))
-end
-
-Lab::Scenario.define 'follower-first', 'a follower that runs before its leader ends well; its next run completes' do
-  manual_runs
-  fresh_cluster('member_parameters' => { 'wait' => 20 })
-  follower = member(1)
-  server.environment.write_node(follower.certname, 'member_kind' => 'galera::follower')
-
-  first = run_agent(follower)
-  expect_ok first
-  expect first.output.match?(/waiting for/i), 'the first run of the follower does not say what it waits for'
-  expect Lab::Status.wsrep(follower).nil?, 'the follower runs a database although there is no leader'
-
-  expect_ok run_agent(member(2))
-  expect_ok run_agent(follower)
-  expect_ok run_agent(member(3))
-  expect_whole
-  role = cluster.status['members'].find { |seen| seen['certname'] == follower.certname }['role']
-  expect role.to_i.positive?, "the follower was cast as #{role.inspect}"
 end

@@ -62,6 +62,10 @@ module Lab
     end
   end
 
+  Scenario.define 'drop-undone', 'a backup, a DROP, and a restore of the cluster to the position before it' do
+    undo_drop(cluster_with_history)
+  end
+
   Scenario.define 'cluster-life', 'backup, DROP, restore, compare, maintenance, rolling restart, emergency start' do
     ledger = cluster_with_history
     keep_ledger(ledger: ledger) { expect_logs_purged(member(1), ledger) }

@@ -15,24 +15,20 @@ module Lab
 
     private
 
-    def run_sql(machine, statements)
-      machine.run('mariadb', '--batch', '--skip-column-names', '--execute', statements).strip
-    end
-
     def create_orders(rows)
-      run_sql(member(1), 'CREATE DATABASE IF NOT EXISTS lab; USE lab; ' \
+      as_root(member(1), 'CREATE DATABASE IF NOT EXISTS lab; USE lab; ' \
                          'CREATE OR REPLACE TABLE orders (id INT PRIMARY KEY, v CHAR(32)); ' \
                          "INSERT INTO orders SELECT seq, MD5(seq) FROM seq_1_to_#{rows}")
     end
 
     # Each in a transaction of its own
     def add_orders(machine, ids)
-      run_sql(machine, ids.map { |id| "INSERT INTO lab.orders (id) VALUES (#{id});" }.join)
+      as_root(machine, ids.map { |id| "INSERT INTO lab.orders (id) VALUES (#{id});" }.join)
     end
 
     def expect_orders(ids)
       cluster.members.each do |machine|
-        found = run_sql(machine, 'SET wsrep_sync_wait = 1; SELECT id FROM lab.orders ORDER BY id').split.map(&:to_i)
+        found = as_root(machine, 'SET wsrep_sync_wait = 1; SELECT id FROM lab.orders ORDER BY id').split.map(&:to_i)
         expect found == ids.to_a, "#{machine.name} lacks #{(ids.to_a - found).first(9)}, and has #{found - ids.to_a}"
       end
     end
@@ -75,7 +71,7 @@ module Lab
       create_orders(2)
       member(1).run('sh', '-c', 'rm -rf /srv/backup && mariadb-backup --backup --user=root --target-dir=/srv/backup &&
                                  mariadb-backup --prepare --target-dir=/srv/backup')
-      run_sql(member(1), 'DROP TABLE lab.orders')
+      as_root(member(1), 'DROP TABLE lab.orders')
     end
 
     def stop_all_and_restore
@@ -105,7 +101,7 @@ Lab::Scenario.define 'power-cut-in-ddl', 'power fails everywhere during ALTER TA
   expect_whole(restarts: 1..1)
   expect cluster.state_uuids == [uuid], "the state UUID was #{uuid}, and is #{cluster.state_uuids}"
   expect_orders(1..20_000)
-  tables = cluster.members.map { |machine| run_sql(machine, 'SHOW CREATE TABLE lab.orders') }
+  tables = cluster.members.map { |machine| as_root(machine, 'SHOW CREATE TABLE lab.orders') }
   expect tables.uniq.one?, "the members' tables differ: #{tables}"
 end
 
@@ -184,7 +180,7 @@ Lab::Scenario.define 'outage-of-two-components', 'power fails while two sides ar
   expect_orders(1..7)
 end
 
-Lab::Scenario.define 'backup-named-first', 'a backup is restored and named before any agent runs: all get its rows' do
+Lab::Scenario.define 'backup-named', 'a backup is restored by hand, and named before or after agents run: all get it' do
   manual_runs
   formed_cluster
   back_up_and_drop
@@ -196,11 +192,8 @@ Lab::Scenario.define 'backup-named-first', 'a backup is restored and named befor
   run_until_settled
   expect_whole(restarts: 1..1)
   expect_orders(1..2)
-end
 
-Lab::Scenario.define 'backup-named-later', 'a backup is restored and the agents run: they wait for the operator' do
-  manual_runs
-  formed_cluster
+  note 'this time the agents run first, and wait for the operator'
   back_up_and_drop
   stop_all_and_restore
   expect_waiting_for(run_in_vain(*cluster.members), 'restored from a backup')

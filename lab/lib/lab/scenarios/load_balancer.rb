@@ -92,14 +92,9 @@ Lab::Scenario.define 'load-balancer', 'members restart by turns behind HAProxy: 
     note client.to_s
     expect_restarted_by_turns(before)
     expect client.failures.empty?, "attempts failed: #{client}"
-  end
-  expect_hooks_once
-  expect_whole
-end
+    expect_hooks_once
 
-Lab::Scenario.define 'load-balancer-failures', 'HAProxy takes the clients off a member that is frozen or cut off' do
-  behind_haproxy do |proxy|
-    client = Lab::BalancedClient.new(proxy)
+    note 'HAProxy takes the clients off a member that is frozen or cut off'
     client_session(client) do |session, machine|
       signal_database(machine, 'STOP')
       expect_clients_to_leave(client, session, machine)

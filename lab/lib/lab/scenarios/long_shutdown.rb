@@ -13,8 +13,8 @@ module Lab
       machine.run('sed', '-i', 's/^JobTimeoutSec=.*/JobTimeoutSec=20/', '/lib/systemd/system/reboot.target')
       machine.write('/etc/systemd/system/mariadb.service.d/60-lab.conf', "[Service]\nTimeoutStopSec=5\n")
       machine.run('systemctl', 'daemon-reload')
-      root_sql(machine, 'CREATE OR REPLACE DATABASE wide; USE wide; CREATE TABLE pages (PRIMARY KEY (seq)) ' \
-                        "SELECT seq, REPEAT('x', 7000) AS filler FROM seq_1_to_2500")
+      as_root(machine, 'CREATE OR REPLACE DATABASE wide; USE wide; CREATE TABLE pages (PRIMARY KEY (seq)) ' \
+                       "SELECT seq, REPEAT('x', 7000) AS filler FROM seq_1_to_2500")
       before = server_journal(machine)
       SlowDisk.during([machine], **SLOW_SERVER) do
         yield
@@ -37,7 +37,7 @@ module Lab
   end
 end
 
-Lab::Scenario.define 'slow-shutdown-for-reboot', 'a planned reboot waits for a shutdown that advances' do
+Lab::Scenario.define 'slow-shutdown', 'a planned reboot and a package upgrade wait for a shutdown that advances' do
   formed_cluster(Lab::Scenario::WATCHED)
   self.class.spoilt = true
   Lab::Firmware.on(cluster.members) do
@@ -45,11 +45,6 @@ Lab::Scenario.define 'slow-shutdown-for-reboot', 'a planned reboot waits for a s
       galera('restart', Lab::Settings::CLUSTER, member(3).certname, '--reboot', '--yes', '--timeout', '0')
     end
   end
-end
-
-Lab::Scenario.define 'slow-shutdown-for-upgrade', 'the upgrade of the package waits for a shutdown that advances' do
-  formed_cluster(Lab::Scenario::WATCHED)
-  self.class.spoilt = true
   offer_newer_package
   run = nil
   expect_long_shutdown_to_finish(member(3)) do
@@ -57,7 +52,6 @@ Lab::Scenario.define 'slow-shutdown-for-upgrade', 'the upgrade of the package wa
     run = Thread.new { run_on([member(3)]) }
   end
   expect_ok run.value
-  version = member(3).run('dpkg-query', '--show', '--showformat=${Version}', 'mariadb-server')
-  expect version.end_with?(Lab::Scenario::NEWER), "db3 has mariadb-server #{version}"
+  expect names(upgraded_members) == 'db3', 'db3 was not upgraded'
   expect_whole
 end

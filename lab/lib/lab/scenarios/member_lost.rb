@@ -18,6 +18,8 @@ module Lab
     end
 
     def expect_joined(machine, ledger)
+      ledger.wait_for_rows(ROWS)
+      boot(machine) unless machine.running?
       expect_ok run_agent(machine)
       expect_whole
       ledger.wait_for_rows(5)
@@ -44,57 +46,25 @@ module Lab
   end
 end
 
-Lab::Scenario.define 'member-killed', 'kill -9 of one mariadbd: it comes back by itself, and nothing else moves' do
-  with_workload do |workload|
-    workload.wait_for_rows(Lab::Scenario::ROWS)
-    signal_database(member(2), 'KILL')
-    wait_until_whole
-    expect_second_run_changes_nothing
-    note "db2 got what it lacked by #{transfers_of(member(2)).join(' and ')}"
-  end
-end
-
-Lab::Scenario.define 'member-cut', 'power goes on one of three, rows go on: its run brings it back, by IST or SST' do
+Lab::Scenario.define 'member-returns', 'after a power cut, without a position, with a new disk, after a cut transfer' do
   manual_runs
   with_ledger do |ledger|
-    cut(member(2))
-    ledger.wait_for_rows(Lab::Scenario::ROWS)
-    boot(member(2))
-    expect_joined(member(2), ledger)
-    note 'and once more, stopped, with a disk that does not know its position'
-    stop_database(member(2))
-    member(2).run('rm', '/var/lib/mysql/grastate.dat')
-    ledger.wait_for_rows(Lab::Scenario::ROWS)
-    expect_joined(member(2), ledger)
-  end
-end
-
-Lab::Scenario.define 'member-reinstalled', 'a member comes back with an empty disk: it joins by SST, in its old role' do
-  manual_runs
-  with_ledger do |ledger|
-    machine = member(2)
-    role = reinstall(machine)
-    ledger.wait_for_rows(Lab::Scenario::ROWS)
-    expect_joined(machine, ledger)
-    expect role_of(machine) == role, "its role was #{role} and is #{role_of(machine)}"
+    joiner = member(3)
+    cut(joiner)
+    expect_joined(joiner, ledger)
+    stop_database(joiner)
+    joiner.run('rm', '/var/lib/mysql/grastate.dat')
+    expect_joined(joiner, ledger)
+    role = reinstall(joiner)
+    run_agent_into_transfer(joiner) { cut(joiner) }
+    expect_joined(joiner, ledger)
+    expect role_of(joiner) == role, "its role was #{role} and is #{role_of(joiner)}"
     expect_ok run_together
     expect_second_run_changes_nothing
   end
 end
 
-Lab::Scenario.define 'transfer-interrupted', 'power goes on a joiner amid its SST: its next run completes' do
-  manual_runs
-  with_ledger do |ledger|
-    joiner = member(3)
-    reinstall(joiner)
-    run_agent_into_transfer(joiner) { cut(joiner) }
-    ledger.wait_for_rows(Lab::Scenario::ROWS)
-    boot(joiner)
-    expect_joined(joiner, ledger)
-  end
-end
-
-Lab::Scenario.define 'transfer-interrupted-in-outage', 'the same, and all others go down, too: who has data starts' do
+Lab::Scenario.define 'transfer-interrupted-in-outage', 'all lose power during a transfer: one with data starts' do
   manual_runs
   with_ledger do |ledger|
     joiner = member(3)

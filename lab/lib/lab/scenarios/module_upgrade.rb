@@ -5,8 +5,6 @@ require 'tmpdir'
 module Lab
   # Releases with other plans and programs.
   class Scenario
-    MODULE_PARTS = %w[lib manifests types plans data files templates hiera.yaml metadata.json README.md LICENSE
-                      CHANGELOG.md].freeze
     # Where plans refer to actions
     NAME_LISTS = /^ *(?:action \w+ unless|shares|offers) ((?:.*,\n)*.*)/.freeze
 
@@ -15,18 +13,20 @@ module Lab
       Dir.mktmpdir { |dir| server.install_module(release_with_other_plans(version, dir)) }
     end
 
-    # A release of this project's module whose plans have a variable and a queue more each, and another name for one
-    # action; its programs say its version. Returns it.
+    # The release under test, whose plans have a variable and a queue more each, and another name for one action. Its
+    # programs end with the version.
     def release_with_other_plans(version, dir)
-      parts = MODULE_PARTS.map { |part| File.join(Settings.project_dir, part) }
-      FileUtils.cp_r(parts.select { |part| File.exist?(part) }, dir)
-      plans = Dir.glob(File.join(dir, 'plans', '**', '*.plan'))
+      Shell.run('tar', '-C', dir, '-xzf', Release.find.path)
+      plans = Dir.glob("#{dir}/*/plans/**/*.plan")
       expect !plans.empty?, 'the module has no plans to change'
       referenced = plans.flat_map { |plan| File.read(plan).scan(NAME_LISTS) }.join(' ').scan(/\w+/)
       plans.each { |plan| File.write(plan, other_plan(File.read(plan), version, referenced)) }
-      built = Shell.run(File.join(Settings.project_dir, 'tools/build-release'),
-                        '--module', dir, '--version', version, '--output', log_dir)
-      Release.new(built.lines.last.chomp)
+      Dir.glob("#{dir}/*/files/bin/{plan-orchestrator,galera-watch}").each do |program|
+        File.write(program, version, mode: 'a')
+        File.write("#{program}.sha256", "#{Digest::SHA256.file(program)}\n")
+      end
+      Shell.run('tar', '-C', dir, '-czf', "#{log_dir}/#{version}.tar.gz", *Dir.children(dir))
+      Release.new("#{log_dir}/#{version}.tar.gz")
     end
 
     # Actions that others refer to keep their names. A plan cannot redeclare its parent's variable or queue.
@@ -46,8 +46,8 @@ module Lab
     # The members and the orchestrator run the plans of this version: each has the variable that it added. So do the
     # programs.
     def expect_release(version)
-      said = server.machine.run('plan-orchestrator', '--version').strip
-      expect said.end_with?(" #{version}"), "after the upgrade to #{version} the orchestrator is #{said}"
+      ending = server.machine.run('sh', '-c', 'tail -c 20 /proc/$(systemctl show -P MainPID plan-orchestrator)/exe')
+      expect ending.b.end_with?(version), "after the upgrade to #{version} the old orchestrator runs"
       name = added_variable(version)
       expect cluster_variables.key?(name), "the orchestrator's cluster has no variable #{name}"
       cluster.members.each do |machine|

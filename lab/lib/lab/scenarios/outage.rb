@@ -16,7 +16,8 @@ module Lab
       stop_one_after_another(ledger, machines)
       boot(*cluster.members)
       expect_waiting_for(run_in_vain(machines.first), machines.last.certname)
-      expect_back(ledger, restarts: 1..1)
+      started = bootstrapped { expect_back(ledger, restarts: 1..1) }
+      expect started == [machines.last.name], "#{started.join(', ')} has started the cluster"
     end
 
     # Galera's own memory of its last view, by which it comes back by itself when all of that are there, is lost.
@@ -76,15 +77,6 @@ module Lab
   end
 end
 
-Lab::Scenario.define 'outage-instant', 'power goes everywhere at one instant: the cluster is back, every row with it' do
-  with_workload do |workload|
-    workload.wait_for_rows(20)
-    cut(*cluster.members)
-    boot(*cluster.members)
-    expect_back_by_itself(workload, restarts: 0..1)
-  end
-end
-
 Lab::Scenario.define 'outage-unfinished-files', 'power fails while servers create their files: the cluster is back' do
   with_workload do |workload|
     workload.wait_for_rows(20)
@@ -94,34 +86,6 @@ Lab::Scenario.define 'outage-unfinished-files', 'power fails while servers creat
     leave_files(member(3), 'tc.log' => "A#\x05t".ljust(24_576, "\0"), 'galera.cache' => '')
     boot(*cluster.members)
     expect_back_by_itself(workload, restarts: 0..1)
-  end
-end
-
-Lab::Scenario.define 'outage-staggered', 'members are shut down one after the other: the last one starts the cluster' do
-  manual_runs
-  with_ledger { |ledger| expect_back_from_staggered_outage(ledger) }
-end
-
-Lab::Scenario.define 'outage-of-five', 'five are shut down one after the other: the last one starts the cluster' do
-  manual_runs
-  self.size = 5
-  with_ledger do |ledger|
-    stop_one_after_another(ledger)
-    boot(*cluster.members)
-    expect bootstrapped { expect_back(ledger, restarts: 1..1) } == ['db5'], 'another one than db5 was bootstrapped'
-  end
-end
-
-Lab::Scenario.define 'outage-two-of-three', 'two of three are back: they wait for the third, and say so' do
-  manual_runs
-  with_ledger do |ledger|
-    stop_one_after_another(ledger)
-    boot(member(1), member(2))
-    runs = run_in_vain(member(1), member(2))
-    expect_waiting_for(runs, member(3).certname)
-    expect Lab::Status.wsrep(member(1)).nil?, 'db1 answers by SQL although db3 is missing'
-    boot(member(3))
-    expect_back(ledger, restarts: 1..1)
   end
 end
 

@@ -1,6 +1,5 @@
 # frozen_string_literal: true
 
-require_relative '../../../../spec/support/browser'
 require_relative '../door'
 
 # What somebody sees who has the orchestrator's page open in a browser all the time.
@@ -15,6 +14,7 @@ module Lab
     private
 
     def with_page
+      require_relative '../../../../spec/support/browser' # only this scenario needs Selenium
       door = Door.new(server.machine, PAGE_PORT)
       browser = Browser.new
       browser.look

@@ -74,34 +74,19 @@ Lab::Scenario.define 'partition-of-three', 'one is cut off: the others go on, it
   end
 end
 
-Lab::Scenario.define 'split-of-two', 'the link between two is cut: one that runs its agent waits for the other' do
+Lab::Scenario.define 'split-of-two', 'the link between two is cut: their agent runs wait, and stop no server' do
   manual_runs
   self.size = 2
   with_ledger do |ledger|
     ledger.wait_for_rows(Lab::Scenario::ROWS)
-    runs = []
     split([member(1)], [member(2)]) do
       cluster.members.each { |machine| wait_for_component(machine, 'non-Primary') }
-      runs = expect_left_alone(member(1))
+      expect_waiting_for(expect_left_alone(member(1)), member(2).certname)
+      expect_waiting_for(expect_left_alone(*cluster.members), 'the network')
     end
     wait_until_whole
     expect_second_run_changes_nothing
     ledger.wait_for_rows(5)
-    expect_waiting_for(runs, member(2).certname)
-  end
-end
-
-Lab::Scenario.define 'split-of-two-heard', 'the same, and both run their agents: no server is stopped' do
-  manual_runs
-  self.size = 2
-  with_ledger do |ledger|
-    ledger.wait_for_rows(Lab::Scenario::ROWS)
-    split([member(1)], [member(2)]) do
-      cluster.members.each { |machine| wait_for_component(machine, 'non-Primary') }
-      expect_waiting_for(expect_left_alone(*cluster.members), 'the network')
-    end
-    wait_until_whole
-    expect_back(ledger, restarts: 0..0)
   end
 end
 

@@ -27,11 +27,8 @@ Lab::Scenario.define 'pause', 'a paused cluster is left alone, and catches up wh
     Lab::Shell.wait_until('the setting and the option file', seconds: 90, every: 2) { tuned.call && !edited.call }
     await_end_of_work
     expect server_starts.first(2) == starts.first(2), 'a running server was restarted'
-  end
-end
 
-Lab::Scenario.define 'pause-and-outage', 'all servers stop during a pause, and recover when its time is over' do
-  with_ledger do |ledger|
+    note 'all servers stop during a pause, and recover when its time is over'
     planned('pause', '--yes', '--timeout', '2m')
     starts = server_starts
     cluster.members.each do |machine|

@@ -63,22 +63,8 @@ end
   end
 end
 
-# MariaDB 10.11 and 11.8 in one cluster, as while members are renewed one by one. The newer follows: the data of a new
-# member come from one that is there, and MariaDB reads those of an older release, but not of a newer one.
-Lab::Scenario.define 'mixed', 'two members of Debian 12 and one of 13 in one cluster; run again, nothing changes' do
-  manual_runs
-  self.from_nothing = true
-  fresh_cluster({}, 'all' => 'debian12', 'db3' => 'debian13')
-  server.environment.write_node(member(3).certname, 'member_kind' => 'galera::follower')
-  expect_ok run_together
-  expect_whole
-  note "members are #{agents.join('; ')}"
-  expect_rows_everywhere
-  complete_donor_lists
-  expect_second_run_changes_nothing
-end
-
-# All but Debian 11: MariaDB 10.8 and newer cannot take all data from its 10.5.
+# All but Debian 11: MariaDB 10.8 and newer cannot take all data from its 10.5. The newer ones follow, because
+# MariaDB reads the data of an older release, but not of a newer one.
 Lab::Scenario.define 'one-of-each', 'members of five platforms form a cluster, run again, and recover from an outage' do
   manual_runs
   self.size = 5

@@ -31,6 +31,7 @@ module Lab
     # Cuts the power. Returns a sentence for each file that is different afterwards.
     def files_lost_in_cut(machines, patterns)
       note "power cut on #{names(machines)}"
+      machines.each { |machine| NetworkCard.new(machine.name).power_off }
       Machine.kill(machines)
       machines.flat_map do |machine|
         before = fingerprints(machine, patterns)
@@ -50,7 +51,7 @@ module Lab
   end
 end
 
-Lab::Scenario.define 'power-cut-loses-unsynced', 'a power cut keeps synced files only; a shutdown keeps all' do
+Lab::Scenario.define 'power-cut-loses-unsynced', 'a power cut sends no packet, and keeps synced files only' do
   manual_runs
   fresh_cluster
   orderly, *others = cluster.members
@@ -59,8 +60,14 @@ Lab::Scenario.define 'power-cut-loses-unsynced', 'a power cut keeps synced files
     machine.run('sh', '-c', 'cd /root && printf text >synced && sync synced . && printf text >unsynced')
   end
   orderly.shut_down
+  connect = 'exec 3<>/dev/tcp/puppet/8140; sleep inf &>/dev/null </dev/null &'
+  others.first.run('bash', '-c', connect)
   cut(*others)
+  probe = server.machine.try('curl', '--verbose', '--max-time', 2, others.first.address).err
+  expect !probe.include?('refused'), 'a machine without power has refused a connection'
   boot(*cluster.members)
+  peers = server.machine.run('ss', '-Htn', 'state', 'established', 'dst', others.first.address)
+  expect !peers.empty?, 'a machine without power has closed its connection'
   kept = cluster.members.map { |machine| machine.run('sh', '-c', 'cd /root && grep -l text *').split }
   expect kept == [%w[by-lab synced unsynced], %w[by-lab synced], %w[by-lab synced]], "the members kept #{kept}"
 

@@ -12,12 +12,9 @@ module Lab
     private
 
     def new_members_with(megabytes:, values: {})
-      Disk.bytes = 24 << 30
-      fresh_cluster(values)
+      Disk.with_gigabytes(24) { fresh_cluster(values) }
       self.class.spoilt = true
       cluster.members.each { |machine| SmallMemory.show(machine, megabytes) }
-    ensure
-      Disk.bytes = nil
     end
 
     def limit_service(machine, *settings)

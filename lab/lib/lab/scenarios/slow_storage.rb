@@ -9,41 +9,37 @@ module Lab
   class Scenario
     WIDE_ROWS = 36_000
     SLOW_SERVER = { program: 'mariadbd', bytes_per_second: 500_000 }.freeze
-    # Beyond TimeoutStopSec of MariaDB's unit, and beyond each limit that the module has for a stall of this work
-    SLOW_SECONDS = 960
+    # Beyond each limit that the module has for a stall of this work
+    SLOW_SECONDS = 630
 
     private
-
-    def root_sql(machine, statements)
-      machine.run('mariadb', '--batch', '--skip-column-names', input: statements).strip
-    end
 
     def cluster_with_wide_table
       formed_cluster(WATCHED.merge('extra_settings' => 'innodb_buffer_pool_size = 512M'))
       inserts = (0...WIDE_ROWS).step(1000).map do |first|
         "INSERT INTO pages SELECT seq, 0, REPEAT('x', 7000) FROM seq_#{first}_to_#{first + 999};"
       end
-      root_sql(member(1), 'CREATE OR REPLACE DATABASE wide; USE wide; ' \
-                          "CREATE TABLE pages (id INT PRIMARY KEY, n INT, filler VARBINARY(7000)); #{inserts.join}")
+      as_root(member(1), 'CREATE OR REPLACE DATABASE wide; USE wide; ' \
+                         "CREATE TABLE pages (id INT PRIMARY KEY, n INT, filler VARBINARY(7000)); #{inserts.join}")
       cluster.members.each { |machine| flush_pages(machine) }
-      root_sql(member(1), 'SET binlog_row_image = MINIMAL; UPDATE wide.pages SET n = 1')
+      as_root(member(1), 'SET binlog_row_image = MINIMAL; UPDATE wide.pages SET n = 1')
       expect_wide_rows
-      cluster.members.each { |machine| root_sql(machine, 'FLUSH LOCAL ENGINE LOGS') }
+      cluster.members.each { |machine| as_root(machine, 'FLUSH LOCAL ENGINE LOGS') }
       yield
       expect_wide_rows
-      root_sql(member(1), 'DROP DATABASE wide')
+      as_root(member(1), 'DROP DATABASE wide')
     end
 
     def flush_pages(machine)
-      root_sql(machine, 'SET wsrep_sync_wait = 1; SELECT 1; SET GLOBAL innodb_max_dirty_pages_pct = 0')
+      as_root(machine, 'SET wsrep_sync_wait = 1; SELECT 1; SET GLOBAL innodb_max_dirty_pages_pct = 0')
       Shell.wait_until("#{machine.name} to write its pages", seconds: PLANNED_SECONDS, every: 1) do
-        root_sql(machine, "SHOW STATUS LIKE 'Innodb_buffer_pool_pages_dirty'").split.last == '0'
+        as_root(machine, "SHOW STATUS LIKE 'Innodb_buffer_pool_pages_dirty'").split.last == '0'
       end
-      root_sql(machine, 'SET GLOBAL innodb_max_dirty_pages_pct = DEFAULT')
+      as_root(machine, 'SET GLOBAL innodb_max_dirty_pages_pct = DEFAULT')
     end
 
     def expect_wide_rows
-      sums = cluster.members.map { |one| root_sql(one, 'SET wsrep_sync_wait = 1; SELECT SUM(n) FROM wide.pages').to_i }
+      sums = cluster.members.map { |one| as_root(one, 'SET wsrep_sync_wait = 1; SELECT SUM(n) FROM wide.pages').to_i }
       expect sums.all?(WIDE_ROWS), "the members have #{sums} of #{WIDE_ROWS} changed rows"
     end
 
@@ -73,11 +69,13 @@ module Lab
   end
 end
 
-Lab::Scenario.define 'slow-recovery-and-shutdown', 'two crash recoveries and a shutdown of 16 minutes are not killed' do
+Lab::Scenario.define 'slow-recovery-and-shutdown', 'two crash recoveries and a shutdown of 10 minutes are not killed' do
   cluster_with_wide_table do
     at_boot, by_agent, stopping = cluster.members
     by_agent.run('systemctl', 'disable', Lab::Settings::MARIADB_UNIT)
     by_agent.sync
+    limit_service(stopping, 'TimeoutStopSec=60')
+    self.class.spoilt = true
     clean_stops = server_journal(stopping).scan('mariadbd: Shutdown complete').size
     Lab::SlowDisk.during(cluster.members, **Lab::Scenario::SLOW_SERVER) do
       galera('restart', Lab::Settings::CLUSTER, stopping.certname, '--yes', '--timeout', '0')
@@ -100,7 +98,6 @@ Lab::Scenario.define 'slow-recovery-and-shutdown', 'two crash recoveries and a s
     wait_until_restored
     note 'the cluster is back'
     expect server_journal(stopping).scan('mariadbd: Shutdown complete').size > clean_stops, 'the shutdown was not clean'
-    by_agent.run('systemctl', 'enable', Lab::Settings::MARIADB_UNIT)
     await_end_of_work
     expect_whole(restarts: 0..1)
   end

@@ -36,7 +36,8 @@ Lab::Scenario.define 'status-of-stopped-members', 'no cluster is called healthy 
 
     first, second, third = cluster.members
     boot(first, second)
-    run_in_vain(first, second)
+    expect_waiting_for(run_in_vain(first, second), third.certname)
+    expect Lab::Status.wsrep(first).nil?, 'db1 answers by SQL although db3 is missing'
     expect_status Lab::Scenario::NOT_HEALTHY,
                   saying: ["#{Lab::Settings::CLUSTER}: down", "#{third.certname} is silent", ' is old',
                            "all members wait for #{third.certname}",

@@ -154,20 +154,6 @@ module Lab
   end
 end
 
-Lab::Scenario.define 'transfer-mariabackup', 'state comes by mariadb-backup, with an account that all members share' do
-  manual_runs
-  fresh_cluster(Lab::Scenario::BY_BACKUP)
-  search = searching do
-    expect_ok run_together
-    expect_whole
-  end
-  account, secret = expect_one_account
-  expect_least_privileges(account)
-  expect_transfers_by(account)
-  expect_second_run_changes_nothing
-  expect_no_secret(search, [secret])
-end
-
 Lab::Scenario.define 'transfer-method-changed', 'a running cluster changes from rsync to mariabackup, run by run' do
   manual_runs
   formed_cluster
@@ -196,22 +182,14 @@ Lab::Scenario.define 'transfer-rsync-tls', 'with sst_tls, rsync sends through st
   expect_whole
 end
 
-Lab::Scenario.define 'transfer-without-ssl', 'servers that offer their clients no TLS get state by mariadb-backup' do
+Lab::Scenario.define 'transfer-without-ssl', 'five servers that offer clients no TLS get state by mariadb-backup' do
   manual_runs
+  self.size = 5
   parameters = { 'wsrep_sst_method' => 'mariabackup', 'override_options' => { 'mysqld' => { 'ssl' => false } } }
   fresh_cluster(Lab::Scenario::BY_BACKUP.merge('member_parameters' => parameters))
   expect_ok run_together
   expect_whole
   expect_everywhere 'SELECT @@have_ssl', /\ADISABLED\z/
-  expect_transfers_by(expect_one_account.first)
-end
-
-Lab::Scenario.define 'transfer-mariabackup-five', 'five members at once, their state by mariadb-backup' do
-  manual_runs
-  self.size = 5
-  fresh_cluster(Lab::Scenario::BY_BACKUP)
-  expect_ok run_together
-  expect_whole
   # The first of them may have ended their runs before the last ones were known, and a new member means a new account.
   expect_ok(expect_databases_untouched { run_together })
   expect_one_account
@@ -234,16 +212,18 @@ Lab::Scenario.define 'transfer-without-package', 'mariadb-backup is missing: mem
   expect_whole
 end
 
-Lab::Scenario.define 'secret-rotation', 'a new secret while rows are written: no restart, no gap' do
+Lab::Scenario.define 'transfer-mariabackup', 'transfers are encrypted, and their secret changes and never leaks' do
   manual_runs
   fresh_cluster(Lab::Scenario::BY_BACKUP)
-  expect_ok run_together
-  expect_whole
-  old, old_secret = expect_one_account
-  ledger = Lab::Ledger.new(cluster.members)
-  new = new_secret = nil
+  old = old_secret = new = new_secret = nil
   search = searching do
-    ledger.keep do
+    expect_ok run_together
+    expect_second_run_changes_nothing
+    expect_replication(ssl: true)
+    old, old_secret = expect_one_account
+    expect_least_privileges(old)
+    expect_transfers_by(old)
+    keep_ledger do |ledger|
       expect_databases_untouched do
         declare_cluster({ 'sst_secret_version' => 2 }, Lab::Scenario::BY_BACKUP)
         expect_ok run_agent(member(1))
@@ -255,23 +235,13 @@ Lab::Scenario.define 'secret-rotation', 'a new secret while rows are written: no
       new, new_secret = expect_one_account
       expect_least_privileges(new)
       note format('the longest gap while the secret changed took %.1f s', ledger.longest_gap)
-      come_back_with_new_disk(3)
+      expect row_on_the_wire.zero?, 'a row was seen on the wire'
     end
   end
   expect [new, new_secret] != [old, old_secret], 'the secret is the same as before'
   expect_transfers_by(expect_one_account.first)
-  expect_all_rows(ledger)
-  expect_no_secret(search, [old_secret, new_secret])
-end
-
-Lab::Scenario.define 'transfer-tls', 'replication and state are encrypted; in a cluster without TLS they are not' do
-  manual_runs
-  fresh_cluster(Lab::Scenario::BY_BACKUP)
-  expect_ok run_together
-  expect_whole
-  expect_replication(ssl: true)
-  expect row_on_the_wire.zero?, 'a row was seen on the wire'
   expect_second_run_changes_nothing
+  expect_no_secret(search, [old_secret, new_secret])
 end
 
 Lab::Scenario.define 'tls-on-in-a-living-cluster', 'TLS is turned on while rows are written: by restarts in turn' do

@@ -8,6 +8,7 @@ Lab::Scenario.define 'workload', 'conflicting transactions and DDL, a killed ser
     signal_database(member(2), 'KILL')
     workload.wait_for_rows(20)
     wait_until_whole
+    expect_second_run_changes_nothing
     cut(*cluster.members)
     boot(*cluster.members)
     expect_back_by_itself(workload, restarts: 0..1)

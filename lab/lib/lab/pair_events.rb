@@ -1,0 +1,66 @@
+# frozen_string_literal: true
+
+module Lab
+  # What happens to a production cluster while a condition stands. Each public method is an event, and runs in a
+  # PairCourse.
+  module PairEvents
+    # Each removes its cause before it returns.
+    module Failures
+      def writer_killed
+        fail_members(:kill, writer)
+      end
+
+      def writer_frozen
+        fail_members(:freeze, writer)
+      end
+
+      def writer_loses_power
+        fail_members(:cut, writer)
+      end
+
+      def third_loses_power
+        fail_members(:cut, third)
+      end
+
+      def all_lose_power
+        fail_members(:cut, *setup.servers)
+      end
+
+      def proxy_loses_writer
+        Network.sever(setup.proxy_names.last, writer.name) { sleep Outage::HINDERED }
+      end
+    end
+
+    # The module may refuse a command, or put off a change.
+    module PlannedWork
+      def switchover
+        command('switchover')
+      end
+
+      def rolling_restart
+        command('restart')
+      end
+
+      def rebuild
+        command('rebuild', third.certname, '--discard')
+      end
+
+      def backup
+        operator.galera('backup', '--timeout', "#{OutageOperator::COMMAND_SECONDS}s")
+      end
+
+      def static_setting
+        change_settings('back_log' => 100 + @outage.number)
+      end
+
+      def dynamic_setting
+        change_settings('max_connections' => 200 + @outage.number)
+      end
+
+      def renewed_certificate
+        setup.renew_certificate
+        run_agents
+      end
+    end
+  end
+end
