@@ -22,6 +22,7 @@ set(CMAKE_LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
 
 set(PLAN_SANITIZE "" CACHE STRING "Sanitizers of every target, as for -fsanitize=")
 option(PLAN_TESTS "Build the unit tests" ON)
+option(PLAN_LONG_TESTS "In a release build, let the unit tests try all their seeds and states" OFF)
 option(PLAN_FUZZ "Build the libFuzzer targets (clang)" OFF)
 option(PLAN_COVERAGE "Count what is run through, by source (clang)" OFF)
 

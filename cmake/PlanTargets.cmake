@@ -91,19 +91,8 @@ function(plan_executable name)
   target_link_libraries(${name} PRIVATE ${ARG_SYSTEM})
 endfunction()
 
-# The tests that need an optimised build: ./run-tests searches builds this target, and runs those with the label `optimised`.
-if(CMAKE_BUILD_TYPE STREQUAL "Release")
-  find_package(GTest QUIET)   # lab/demo builds a release without it
-  if(GTest_FOUND)
-    add_custom_target(optimised_tests)
-  endif()
-endif()
-
-# plan_optimised_test(NAME COMMAND …): one of them. It is run in the project's directory.
-function(plan_optimised_test name)
-  add_test(NAME optimised.${name} COMMAND ${ARGN} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
-  set_tests_properties(optimised.${name} PROPERTIES LABELS optimised)
-endfunction()
+# What `./run-tests native` needs beside the release
+add_custom_target(unit_tests)
 
 function(plan_gtest_executable name)
   plan_executable(${name} ${ARGN} SYSTEM GTest::gmock GTest::gtest_main)
@@ -115,17 +104,9 @@ endfunction()
 # take. It is run in the project's directory, from which it finds its data.
 #
 # Sanitizers make the engine seven times slower. In a build with them, the cases that match a SLOW pattern become the test
-# LAYER.slow, which ./run-tests leaves out. It runs all cases of such a binary with the release's libraries instead.
-# With SAMPLE, all of its tests run optimised, and only the first of its PARTS with sanitizers.
+# LAYER.slow; with SEARCH they do so in every build. With SAMPLE, all but the first of its PARTS are slow with sanitizers.
 function(plan_test name)
-  cmake_parse_arguments(ARG "SAMPLE" "PARTS" "SLOW;SOURCES;DEPENDS" ${ARGN})
-  if((ARG_SLOW OR ARG_SAMPLE) AND TARGET optimised_tests)
-    plan_gtest_executable(optimised_${name} SOURCES ${ARG_SOURCES} DEPENDS ${ARG_DEPENDS})
-    # With NDEBUG the tests would choose many more seeds and states. Their own code needs no speed.
-    target_compile_options(optimised_${name} PRIVATE -UNDEBUG -Og)
-    add_dependencies(optimised_tests optimised_${name})
-    plan_optimised_test(${name} optimised_${name} --gtest_brief=1)
-  endif()
+  cmake_parse_arguments(ARG "SAMPLE;SEARCH" "PARTS" "SLOW;SOURCES;DEPENDS" ${ARGN})
   if(NOT PLAN_TESTS)
     return()
   endif()
@@ -134,8 +115,13 @@ function(plan_test name)
   endif()
   find_package(GTest REQUIRED)
   plan_gtest_executable(test_${name} SOURCES ${ARG_SOURCES} DEPENDS ${ARG_DEPENDS})
+  add_dependencies(unit_tests test_${name})
+  # With NDEBUG the tests would choose many more seeds and states. Their own code needs no speed.
+  if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT PLAN_LONG_TESTS)
+    target_compile_options(test_${name} PRIVATE -UNDEBUG -Og)
+  endif()
   set(command test_${name} --gtest_brief=1)
-  if(ARG_SLOW AND PLAN_SANITIZE)
+  if(ARG_SLOW AND (PLAN_SANITIZE OR ARG_SEARCH))
     list(JOIN ARG_SLOW ":" slow)
     add_test(NAME ${name}.slow COMMAND ${command} --gtest_filter=${slow} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
     set_tests_properties(${name}.slow PROPERTIES LABELS "slow;${name}")

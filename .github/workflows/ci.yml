@@ -19,6 +19,13 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        command:
+          - .ci/run
+          - ./run-tests dependencies sanitizers
+          - ./run-tests dependencies release searches platforms
     container:
       image: debian:12
       # The lab boots systemd containers on loop devices, and its overlays need an ordinary file system below them.
@@ -33,12 +40,18 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - name: Run the README's two commands
-        run: .ci/run
+      - uses: actions/cache@v4
+        with:
+          path: |
+            ~/.cache/ccache
+            ~/.cache/galera-lint-cpp
+          key: compiled-${{ strategy.job-index }}-${{ hashFiles('native/**', 'cmake/**') }}
+          restore-keys: compiled-${{ strategy.job-index }}-
+      - run: ${{ matrix.command }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-logs
+          name: test-logs-${{ strategy.job-index }}
           path: build/test-logs
 
   release:

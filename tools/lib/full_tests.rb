@@ -2,10 +2,15 @@
 
 require 'benchmark'
 require 'fileutils'
+require 'json'
+require_relative 'test_command'
 
-# Runs commands that take hours together, and records each that passes, so that a later run continues with the rest.
+# Runs commands that take hours together, and records each result, so that a later run continues with the rest.
 class FullTests
-  # +commands+: arrays of arguments. +folder+: for the record and the logs. +commit+: of the code under test.
+  # By the attempt that has passed
+  VERDICTS = { 1 => 'passed', 2 => 'flaky', nil => 'FAILED' }.freeze
+
+  # +commands+: TestCommands. +folder+: gets a folder for each, with its result and logs. +commit+: the code under test.
   def initialize(commands, folder:, commit:, out: $stdout)
     @commands = commands
     @folder = folder
@@ -14,64 +19,70 @@ class FullTests
   end
 
   def forget
-    FileUtils.rm_rf(@folder)
+    FileUtils.rm_rf(@commands.map { |command| path(command) })
   end
 
-  # Runs one command at a time with each of these sets of environment variables.
-  def run(environments = [{}], only: @commands)
-    FileUtils.mkdir_p(@folder)
-    unused = environments.dup
-    ended = Queue.new
-    (remaining & only).each { |command| start(command, unused.shift || finish(*ended.pop), ended) }
-    (environments.size - unused.size).times { finish(*ended.pop) }
+  # Runs one command at a time with each of these sets of environment variables. After a failed attempt the block cleans
+  # up. It gets the command, the environment, and a path for what it wants to keep.
+  def run(environments = [{}], &clean_up)
+    queue = remaining.each_with_object(Queue.new) { |command, all| all << command }.close
+    workers = environments.map do |environment|
+      Thread.new do
+        while (command = queue.pop)
+          judge(command, environment, &clean_up)
+        end
+      end
+    end
+    workers.each(&:join)
+  ensure
+    workers&.each(&:kill)&.each(&:join)
   end
 
   # Returns whether all have passed.
   def report
-    remaining.each do |command|
-      log = log_of(command)
-      @out.puts "not passed yet: #{command.join(' ')}#{" (see #{log})" if File.exist?(log)}"
+    @out.puts('', (@commands - remaining + remaining).map { |command| line(command) })
+    results = (@commands - remaining).map { |command| result(command) }
+    results.map { |one| one.values_at('verdict', 'commit') }.tally.each do |(verdict, commit), count|
+      @out.puts "#{count} #{verdict} on #{commit}#{', which is not the current commit' unless commit == @commit}"
     end
-    earlier = passed.slice(*@commands.map { |command| command.join(' ') }).count { |_, commit| commit != @commit }
-    @out.puts "#{earlier} passed on an earlier commit; --restart forgets all results" if earlier.positive?
-    @out.puts "#{@commands.size - remaining.size} passed, #{remaining.size} failed"
+    @out.puts "#{results.size} passed, #{remaining.size} failed"
     remaining.empty?
   end
 
   def remaining
-    done = passed
-    @commands.reject { |command| done.key?(command.join(' ')) }
+    @commands.reject { |command| %w[passed flaky].include?(result(command)['verdict']) }
   end
 
   private
 
-  def start(command, environment, ended)
-    Thread.new do
+  def judge(command, environment)
+    FileUtils.rm_rf(path(command))
+    FileUtils.mkdir_p(path(command))
+    seconds = nil
+    attempt = [1, 2].find do |number|
       passed = nil
-      seconds = Benchmark.realtime do
-        passed = system(environment, *command, in: File::NULL, %i[out err] => log_of(command))
-      end
-      ended << [command, environment, passed, seconds]
+      seconds = Benchmark.realtime { passed = command.run(environment, path(command, "#{number}.log")) }
+      yield command, environment, path(command, number.to_s) if block_given? && !passed
+      passed
     end
+    File.write(path(command, 'new'), JSON.generate(verdict: VERDICTS[attempt], commit: @commit, seconds: seconds.round))
+    File.rename(path(command, 'new'), path(command, 'result.json'))
+    @out.puts line(command)
   end
 
-  # Returns the environment, which is free again.
-  def finish(command, environment, passed, seconds)
-    File.write(record, "#{@commit} #{command.join(' ')}\n", mode: 'a') if passed
-    @out.puts "#{passed ? 'passed' : 'FAILED'}  #{command.join(' ')} (#{seconds.round} s)"
-    environment
+  def line(command)
+    verdict, commit, seconds = result(command).values_at('verdict', 'commit', 'seconds')
+    return "not run #{command}" unless verdict
+
+    "#{verdict.ljust(7)} #{command} (#{seconds} s, #{commit})#{": see #{path(command)}" unless verdict == 'passed'}"
   end
 
-  def record
-    File.join(@folder, 'passed')
+  def result(command)
+    file = path(command, 'result.json')
+    File.exist?(file) ? JSON.parse(File.read(file)) : {}
   end
 
-  def log_of(command)
-    File.join(@folder, "#{command.join(' ').gsub(/[^\w.]+/, '-')}.log")
-  end
-
-  # By command line, the commit
-  def passed
-    File.exist?(record) ? File.readlines(record, chomp: true).to_h { |line| line.split(' ', 2).reverse } : {}
+  def path(command, *name)
+    File.join(@folder, command.to_s.scan(/\w[\w.]*/).join('-'), *name)
   end
 end

@@ -4,11 +4,9 @@ plan_test(planctl PARTS 2
   SOURCES command.cc run_test.cc test_test.cc verify_test.cc examples_test.cc phases_test.cc fmt_test.cc check_test.cc
     eval_test.cc documentation_test.cc agent_runs_test.cc module_plans_test.cc
   DEPENDS values)
-foreach(target test_planctl optimised_planctl)
-  if(TARGET ${target})
-    add_dependencies(${target} planctl)
-  endif()
-endforeach()
+if(PLAN_TESTS)
+  add_dependencies(test_planctl planctl)
+endif()
 # Only where it is needed: with an absolute path in the command, ccache misses in every other clone.
 set_source_files_properties(command.cc fmt_test.cc phases_test.cc
   PROPERTIES COMPILE_DEFINITIONS PLANCTL="$<TARGET_FILE:planctl>")

@@ -29,6 +29,6 @@ plan_test(plans PARTS 8 SAMPLE
     turns_test.cc
   DEPENDS engine orchestrator_sqlite simulator)
 
-plan_test(decision SLOW Decision.* */DecisionMutant.*
+plan_test(decision SEARCH SLOW Decision.* */DecisionMutant.*
   SOURCES ../engine/fixture.cc fixture.cc decision_test.cc
   DEPENDS engine)

@@ -1,12 +1,13 @@
 plan_apart(formation_test.cc)
 
-plan_test(simulator
+plan_test(simulator SEARCH
   SLOW Formation.Without* Formation.S1* Formation.OfFive WaysOut.* Exploration.ACluster* Exploration.AnExcluded* Exploration.S32* Mutants.Are*
   SOURCES conformance_test.cc explore_test.cc formation_test.cc operator_test.cc ways_out_test.cc world_test.cc
   DEPENDS simulator)
 
-# A few seeds of the slow tests, so that sanitizers see the agent and the orchestrator crash and recover.
-if(PLAN_TESTS AND PLAN_SANITIZE)
+# A few seeds of the slow tests, so that every build sees the agent and the orchestrator crash and recover.
+if(PLAN_TESTS)
+  add_dependencies(unit_tests plan-simulator)
   function(simulator_sample name)
     add_test(NAME simulator.${name} COMMAND plan-simulator --seeds 3 ${ARGN} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
     set_tests_properties(simulator.${name} PROPERTIES LABELS simulator)
@@ -18,12 +19,16 @@ if(PLAN_TESTS AND PLAN_SANITIZE)
 endif()
 
 # Whole worlds, which only an optimised build explores in time.
-if(TARGET optimised_tests)
+if(PLAN_TESTS AND CMAKE_BUILD_TYPE STREQUAL "Release")
+  function(plan_optimised_test name)
+    add_test(NAME optimised.${name} COMMAND ${ARGN} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+    set_tests_properties(optimised.${name} PROPERTIES LABELS slow)
+  endfunction()
   plan_gtest_executable(test_exploration SOURCES explore_test.cc DEPENDS simulator)
-  add_dependencies(optimised_tests plan-simulator test_exploration)
 
   set(small_world plan-simulator --explore --formed 1 --runs 1 --surprises 0)
   plan_optimised_test(outage ${small_world} --outages 1 --exclusions 1 --losses 1 --disks 1 --pauses 1 --rows 0)
+  set_tests_properties(optimised.outage PROPERTIES LABELS simulator)   # for every change
   plan_optimised_test(maintenance ${small_world} --maintenances 1 --outages 1 --rows 0)
   plan_optimised_test(votes ${small_world} --votes 1 --outages 1 --rows 0)
   plan_optimised_test(planned_stop ${small_world} --stops 1 --outages 0)
@@ -36,5 +41,4 @@ if(TARGET optimised_tests)
   plan_optimised_test(reduction test_exploration --gtest_filter=Exploration.FindsInOneOrder*)
   set_tests_properties(optimised.reduction PROPERTIES
     PASS_REGULAR_EXPRESSION "  PASSED  . 2 tests" FAIL_REGULAR_EXPRESSION "  FAILED  ")
-  set_tests_properties(optimised.simulator PROPERTIES COST 100)   # the longest starts first
 endif()

@@ -8,6 +8,7 @@ plan_executable(plan-standby-members
   SYSTEM OpenSSL::Crypto)
 
 if(PLAN_TESTS)
+  add_dependencies(unit_tests plan-standby-members)
   # The rest takes minutes: tools/test-standby.
   add_test(NAME standby.daemons COMMAND ${CMAKE_SOURCE_DIR}/tools/test-standby --tag quick)
   set_tests_properties(standby.daemons PROPERTIES LABELS standby
