@@ -40,6 +40,13 @@ RSpec.describe 'Statements that applications must avoid' do
     expect(counts(%w[db2 db3])).to eq([0, 0])
   end
 
+  it 'a member applies its own CREATE TABLE … SELECT again, if that was the last write before its restart' do
+    execute('db3', 'CREATE TABLE copy (PRIMARY KEY (seq)) SELECT seq FROM seq_1_to_10')
+    cluster.restart('db3')
+    wait_for_log('db3', 'Failed on preordered')
+    expect(cluster.log('db3')).to include("Table 'copy' already exists")
+  end
+
   it 'a conflict between two statements of one query commits only the rest of the transaction' do
     cluster.sql('USE shop; CREATE TABLE stock (id INT PRIMARY KEY, n INT) SELECT 1 id, 0 n; ' \
                 'CREATE TABLE paid LIKE orders')

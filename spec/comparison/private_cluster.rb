@@ -40,6 +40,13 @@ class PrivateCluster
     File.binread("#{path(name)}.log")
   end
 
+  # After a clean stop. It does not wait for the server to join.
+  def restart(name)
+    Process.kill('TERM', @pids[name])
+    Process.wait(@pids[name])
+    @pids[name] = spawn('mariadbd', *settings(name), %i[out err] => "#{path(name)}.log")
+  end
+
   def stop
     @pids.each_value { |pid| Process.kill('KILL', pid) && Process.wait(pid) }
     FileUtils.rm_rf(@directory)

@@ -11,7 +11,7 @@ module Lab
     include PairEvents::Failures
     include PairEvents::PlannedWork
 
-    # For a member to serve again, and for a command
+    # For a member or a client to serve again
     RETURN_SECONDS = 120
 
     def call
@@ -79,7 +79,9 @@ module Lab
     end
 
     def command(*arguments)
-      operator.galera(*arguments, '--yes', '--timeout', "#{OutageOperator::COMMAND_SECONDS}s")
+      operator.galera(*arguments, '--yes', '--timeout', "#{OutageOperator::COMMAND_SECONDS}s").tap do |result|
+        Shell.say "#{arguments.first} ends with #{result.status}: #{result.err.lines.last&.strip}" unless result.ok?
+      end
     end
 
     def command!(*arguments)

@@ -13,7 +13,7 @@ module Lab
     SETTINGS = { 'wsrep_slave_threads' => 1 }.freeze
     CLIENTS_PER_PROXY = 3
     READY_SECONDS = 300
-    RUN_SECONDS = 60
+    RUN_SECONDS = 30
 
     def initialize(platforms)
       super(Settings.member_names(3), Random.new(0), { 'all' => Platform::DEFAULT.name }.merge(platforms))

@@ -95,7 +95,10 @@ class Released : public testing::Test {
       }
     }
     // Its store is older than the saved state of db3.
-    if (state == "51c0743a/one-in-maintenance") world_.expect("knows messages that are not in this store");
+    if (state == "51c0743a/one-in-maintenance") {
+      world_.expect("db3.lab.test Galera::Host[member]: knows messages that are not in this store");
+      world_.expect("db3.lab.test Galera::Host[member]: refused: sequence_gap");
+    }
     orchestrator_->start();
   }
   void find_all() {

@@ -13,8 +13,8 @@ module Lab
       machine.run('sed', '-i', 's/^JobTimeoutSec=.*/JobTimeoutSec=20/', '/lib/systemd/system/reboot.target')
       machine.write('/etc/systemd/system/mariadb.service.d/60-lab.conf', "[Service]\nTimeoutStopSec=5\n")
       machine.run('systemctl', 'daemon-reload')
-      as_root(machine, 'CREATE OR REPLACE DATABASE wide; USE wide; CREATE TABLE pages (PRIMARY KEY (seq)) ' \
-                       "SELECT seq, REPEAT('x', 7000) AS filler FROM seq_1_to_2500")
+      as_root(machine, 'CREATE OR REPLACE DATABASE wide; USE wide; CREATE TABLE pages (id SERIAL, filler TEXT); ' \
+                       "INSERT INTO pages SELECT seq, REPEAT('x', 7000) FROM seq_1_to_2500")
       before = server_journal(machine)
       SlowDisk.during([machine], **SLOW_SERVER) do
         yield
