@@ -11,7 +11,7 @@ groups:
           and on (job, instance, cluster) plan_orchestrator_members_serving == 0
           and on (job, instance, cluster) max_over_time(plan_orchestrator_member_planned{task="stop"}[10m]) == 1)
 
-      # These two leave out the codes that have an alert of their own below.
+      # The alerts for checks leave out the codes that have an alert of their own below.
       - alert: GaleraCheckCritical
         expr: >-
           plan_orchestrator_check{severity="critical",
@@ -26,6 +26,21 @@ groups:
           description: >-
             'puppet galera status {{ $labels.cluster }}' shows the details and the next step.
             docs/checks.md#{{ $labels.code }} in the module explains the check.
+
+      # Two and a half of the last 15 minutes, in spells that are each too short for the alert above. A recovery and a
+      # rolling restart have such spells of other codes, and those of flow control come with writes_stalled.
+      - alert: GaleraCheckRecurring
+        expr: >-
+          count_over_time(plan_orchestrator_check{code=~"writes_stalled|disk_full|no_writer|proxy_without_writer"}[15m:15s]) >= 10
+          unless on (job, instance, cluster, code)
+          last_over_time(ALERTS{alertname="GaleraCheckCritical", alertstate="firing"}[15m])
+          unless on (job, instance, cluster) last_over_time(cluster:galera_stopped_or_starting[15m])
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.cluster }} has the problem {{ $labels.code }} again and again'
+          description: >-
+            'puppet galera history {{ $labels.cluster }}' shows when. docs/checks.md#{{ $labels.code }} in the module
+            explains the check.
 
       - alert: GaleraCheckWarning
         expr: >-

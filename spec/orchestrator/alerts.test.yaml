@@ -374,3 +374,15 @@ tests:
       - expr: count by (cluster) (ALERTS{alertname="GaleraClusterPaused", alertstate="firing"})
         eval_time: 725m
         exp_samples: [{labels: '{cluster="forgotten"}', value: 1}]
+
+  - name: writes that stall for 45 seconds in every two minutes; not one short stall, nor a long one that has its own alert
+    interval: 15s
+    input_series:
+      - series: 'plan_orchestrator_check{cluster="often", code="writes_stalled", severity="critical"}'
+        values: '1x2 stale _x4 1x2 stale _x4 1x2 stale _x4 1x2 stale _x4 1x2 stale _x4 1x2 stale _x4'
+      - {series: 'plan_orchestrator_check{cluster="once", code="writes_stalled", severity="critical"}', values: '1x2 stale'}
+      - {series: 'plan_orchestrator_check{cluster="long", code="writes_stalled", severity="critical"}', values: '1x20 stale'}
+    promql_expr_test:
+      - expr: count(ALERTS{alertstate="firing", cluster!=""}) by (alertname, cluster)
+        eval_time: 11m30s
+        exp_samples: [{labels: '{alertname="GaleraCheckRecurring", cluster="often"}', value: 1}]
