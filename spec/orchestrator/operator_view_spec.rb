@@ -1,7 +1,9 @@
 # frozen_string_literal: true
 
+require 'io/console'
 require 'pty'
 require 'spec_helper'
+require 'puppet/application/galera'
 require 'puppet/face/galera'
 require_relative '../support/check_cases'
 require_relative '../support/operator_host'
@@ -68,6 +70,50 @@ RSpec.describe 'what an operator reads' do
     expect(text.scan(/'puppet [^']*'/)).to eq(["'puppet galera exclude cluster_1 #{db3}'"])
     expect(text).to match(/as a result:.*cluster_down.*member_silent.*blocked/m)
     expect(text).to match(/MEMBER +ADDRESS +STATE +POSITION +SEEN\n  #{db1} +192\.0\.2\.1 +stopped .* \d+ s ago$/)
+  end
+
+  context 'with expired certificates for clients, and an overdue backup' do
+    before do
+      StagedCluster::ALL.each { |number| cluster.member(number).announce(certificate: { renew_from: 1, expires: 2 }) }
+      cluster.instance_exec(&CheckCases::CASES.fetch('backup_overdue'))
+    end
+
+    it 'has the worst severity in the first line, and one entry for all members' do
+      text = PuppetX::Galera::ClusterStatus.table(galera(:status), terminal: true)
+      expect(text).to start_with('[critical] cluster_1: ')
+      expect(text.scan(/^  \[(\w+)/).flatten).to eq(%w[critical critical warning])
+      expect(text).to include("#{db1}, #{db2}, #{db3}: each has a certificate for clients that has expired")
+    end
+
+    it 'keeps the first lines on a small screen with --watch' do
+      screen, keys, pid = PTY.spawn(*@host.command('puppet', 'galera', 'status', '--watch', '--orchestrator', url))
+      screen.winsize = [12, 80]
+      text = while_reporting(1, 2, 3) { Array.new(2) { screen.gets("\e[H\e[2J", chomp: true) }.last.delete("\r") }
+      keys.write("\x03")
+      Process.wait(pid)
+      expect(text.scan(/.{1,80}/).size).to eq(11)
+      expect(text).to match(/cluster_1: .*\[critical: .*more lines/m)
+    end
+
+    it 'gives Nagios one line, and the exit code of the worst severity' do
+      command = ['puppet', 'galera', 'status', '--nagios', '--orchestrator', url]
+      expect(while_reporting(1, 2, 3) { @host.run(*command) })
+        .to match([2, /\ACRITICAL: cluster_1: \[critical: \w+\] .* \(and 2 more\)\n\z/, ''])
+      expect(@host.run(*command, '--typo')).to match([3, /\AUNKNOWN: .*--typo.*\n\z/, ''])
+    end
+  end
+
+  it 'tells Nagios of a healthy cluster, a warning, and a missing orchestrator' do
+    check = -> { PuppetX::Galera::Cli::NagiosStatus.of(galera(:status)).then { |one| [one.exit_code, one.to_s] } }
+    expect(check.call).to eq([0, 'OK: cluster_1: healthy'])
+    cluster.see(3, client: 'refused', client_reason: "a|b\nc")
+    expect(check.call).to match([1, /\AWARNING: cluster_1: \[warning: clients_refused\] #{db3} [^|\n]*\z/])
+    begin
+      @daemon.halt
+      expect(check.call).to match([3, /\AUNKNOWN: .*localhost/])
+    ensure
+      @daemon.start
+    end
   end
 
   it "has the writer, MariaDB's release and the position in that table" do

@@ -4,7 +4,7 @@ require 'socket'
 require_relative '../support/browser'
 require_relative '../support/staged_cluster'
 
-RSpec.describe 'the page of a cluster that waits for a missing member' do
+RSpec.describe 'the page of a cluster with several problems' do
   let(:address) { TCPServer.open('127.0.0.1', 0) { |free| "127.0.0.1:#{free.addr[1]}" } }
   let(:daemon) { ReusableDaemon.new(status: address) }
   let!(:browser) { Browser.new.tap(&:look) }
@@ -12,6 +12,16 @@ RSpec.describe 'the page of a cluster that waits for a missing member' do
   after do
     browser.quit
     daemon.stop
+  end
+
+  it 'begins with the worst severity, also if that is a notice, and joins equal notices' do
+    cluster = StagedCluster.new(daemon)
+    StagedCluster::ALL.each { |number| cluster.member(number).announce(certificate: { renew_from: 1, expires: 2 }) }
+    cluster.see(1, rejects_queries: true)
+    browser.driver.get("http://#{address}/")
+    browser.see 'critical', '#cluster-health'
+    expect(browser.text('#problems > li')).to match(/db1\S+ db2\S+ db3\S+ each has a certificate .* expired/)
+    expect(browser.driver.title).to eq('critical: cluster_1')
   end
 
   it 'shows one cause with one command, and the consequences below it' do

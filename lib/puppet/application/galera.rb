@@ -3,6 +3,7 @@
 require 'puppet/application/face_base'
 require_relative '../../puppet_x/galera/cli/arguments'
 require_relative '../../puppet_x/galera/cli/failure'
+require_relative '../../puppet_x/galera/cli/nagios_status'
 require_relative '../../puppet_x/galera/cli/status_watch'
 require_relative '../../puppet_x/galera/cli/suggestion'
 
@@ -65,6 +66,7 @@ class Puppet::Application::Galera < Puppet::Application::FaceBase # rubocop:disa
 
   def main
     words = arguments[0...-1]
+    answer_nagios(NagiosStatus.of(invoke(words))) if options[:nagios]
     watch(words) if options[:watch]
     result = @is_default_action && words.any? ? invoke_without_action(words) : invoke(words)
     puts render(result, arguments)
@@ -77,6 +79,11 @@ class Puppet::Application::Galera < Puppet::Application::FaceBase # rubocop:disa
 
   def usage
     face.usages.fetch(action.name)
+  end
+
+  def answer_nagios(status)
+    puts status
+    exit(status.exit_code)
   end
 
   def watch(words)
@@ -154,6 +161,7 @@ class Puppet::Application::Galera < Puppet::Application::FaceBase # rubocop:disa
   end
 
   def fail_with(error)
+    answer_nagios(NagiosStatus.new('unknown', error.message)) if @typed.include?('--nagios')
     Puppet.log_exception(error)
     $stderr.write(WITHOUT_ORCHESTRATOR) if RECOVERIES.include?(action&.name) && Failure.kind(error) == 'unavailable'
     named = " #{action.name}" if action && !@is_default_action

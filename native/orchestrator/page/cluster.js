@@ -2,7 +2,7 @@
 
 import { backupRow } from './backups.js';
 import { byId, element, foreign, show } from './dom.js';
-import { badge, cell, isPlanned, members, notices, past, plannedWork, problems, sign, todo } from './parts.js';
+import { cell, headline, isPlanned, members, notices, past, plannedWork, problems, sign, todo } from './parts.js';
 
 /** @typedef {import('./feed.js').Cluster} Cluster */
 /** @typedef {import('./feed.js').Member} Member */
@@ -24,7 +24,7 @@ function showSection(section, list, items) {
 /** @param {Cluster} cluster */
 export function showCluster(cluster) {
   show(byId('cluster-title'), foreign(cluster.cluster));
-  show(byId('cluster-health'), badge(cluster.health));
+  show(byId('cluster-health'), ...headline(cluster));
   const state = STATES.get(cluster.state ?? '') ?? cluster.state;
   show(byId('cluster-sum'), members(cluster), ...(state ? [', ', foreign(state)] : []));
   show(byId('plan'), foreign(cluster.plan));

@@ -6,7 +6,7 @@ import { byId, element, foreign, show } from './dom.js';
 import { follow, Refusal } from './feed.js';
 import { showAllActions, showNet } from './net.js';
 import { followOrchestrators } from './orchestrators.js';
-import { rank } from './parts.js';
+import { alarm, worstFirst } from './parts.js';
 import { showOlderEvents, showTimeline } from './timeline.js';
 import { setClock, time, writeTimes } from './time.js';
 
@@ -42,9 +42,9 @@ function write() {
     void showTimeline(cluster.cluster, cluster.revision);
     void showNet(cluster.cluster, cluster.revision);
   }
-  const unwell = seen.clusters.filter((one) => one.health !== 'healthy').sort((a, b) => rank(a.health) - rank(b.health));
+  const unwell = worstFirst(seen.clusters).map((one) => alarm(one) ?? one.health).filter((word) => word !== 'healthy');
   const name = title === '' ? 'Clusters' : title;
-  document.title = (broken ? 'No connection: ' : unwell.length > 0 ? `${unwell[0].health}: ` : '') + name;
+  document.title = (broken ? 'No connection: ' : unwell.length > 0 ? `${unwell[0]}: ` : '') + name;
 }
 
 // ------------------------------------------------------------------------------------------------ what is said aloud

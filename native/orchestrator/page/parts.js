@@ -11,10 +11,12 @@ const HEALTHS = ['failed', 'down', 'blocked', 'degraded', 'stopped', 'unknown', 
 /** What operators have asked for is no fault. */
 const PLANNED = ['stopped', 'maintenance'];
 /** @type {Record<string, string>} */
-const SIGNS = { healthy: '✓', unknown: '?', degraded: '!', blocked: '■', stopped: '○', maintenance: '–' };
+const SIGNS = { healthy: '✓', unknown: '?', degraded: '!', blocked: '■', stopped: '○', maintenance: '–', warning: '!' };
+/** The severities that need attention, the worst first. */
+const SEVERITIES = ['critical', 'warning'];
 
 /** @param {string} health */
-export function rank(health) {
+function rank(health) {
   const place = HEALTHS.indexOf(health);
   return place < 0 ? 0 : place;
 }
@@ -26,14 +28,56 @@ export function isPlanned(health) {
 
 /** @param {string} health */
 function look(health) {
-  return HEALTHS.includes(health) ? health : 'failed';
+  return [...HEALTHS, ...SEVERITIES].includes(health) ? health : 'failed';
+}
+
+/** @param {string | null | undefined} severity */
+function urgency(severity) {
+  const place = SEVERITIES.indexOf(severity ?? '');
+  return place < 0 ? SEVERITIES.length : place;
+}
+
+/** @param {Cluster} cluster */
+function worstSeverity(cluster) {
+  const all = [...cluster.problems, ...cluster.waits, ...cluster.notices];
+  return SEVERITIES.find((severity) => all.some((one) => one.severity === severity));
+}
+
+/**
+ * By its health, or by the health that is as urgent as its worst severity.
+ * @param {Cluster} cluster
+ */
+function standing(cluster) {
+  return Math.min(rank(cluster.health), rank(['blocked', 'unknown', 'healthy'][urgency(worstSeverity(cluster))]));
+}
+
+/** @param {Cluster[]} clusters */
+export function worstFirst(clusters) {
+  return [...clusters].sort((a, b) => standing(a) - standing(b) || a.cluster.localeCompare(b.cluster));
+}
+
+/**
+ * The worst severity, unless the health says as much.
+ * @param {Cluster} cluster
+ */
+export function alarm(cluster) {
+  return standing(cluster) < rank(cluster.health) ? worstSeverity(cluster) : undefined;
+}
+
+/**
+ * Beside an alarm, "healthy" is not green.
+ * @param {Cluster} cluster
+ */
+export function headline(cluster) {
+  const severity = alarm(cluster);
+  return severity ? [badge(severity), ' ', element('span', { class: 'quiet' }, `(members: ${cluster.health})`)] : [badge(cluster.health)];
 }
 
 /**
  * A sign and its word: never a colour alone.
  * @param {string} health
  */
-export function badge(health) {
+function badge(health) {
   return element('span', { class: `health ${look(health)}` }, element('span', { class: 'sign', 'aria-hidden': 'true' }, SIGNS[look(health)] ?? '✕'), health);
 }
 
@@ -62,9 +106,19 @@ export function cell(label, ...content) {
   return element('td', { role: 'cell', 'data-label': label }, element('div', {}, ...content));
 }
 
-/** @param {Cluster} cluster */
+/**
+ * Critical notices stand among them, since they may be the worst of all.
+ * @param {Cluster} cluster
+ */
 export function problems(cluster) {
-  return entries(cluster.problems.filter((one) => !isPlanned(one.health) && !one.cause), cluster);
+  const causes = cluster.problems.filter((one) => !isPlanned(one.health) && !one.cause);
+  const worst = causes.filter((one) => isCritical(one) || cluster.problems.some((other) => other.cause === one.code && isCritical(other)));
+  return [...entries(worst, cluster), ...noticeItems(cluster.notices.filter(isCritical)), ...entries(causes.filter((one) => !worst.includes(one)), cluster)];
+}
+
+/** @param {import('./feed.js').Check} entry */
+function isCritical(entry) {
+  return entry.severity === 'critical';
 }
 
 /** @param {Cluster} cluster */
@@ -77,9 +131,9 @@ export function plannedWork(cluster) {
  * @param {Cluster} cluster
  */
 function entries(list, cluster) {
-  const worst = [...list].sort((a, b) => rank(a.health) - rank(b.health));
+  const worst = [...list].sort((a, b) => urgency(a.severity) - urgency(b.severity) || rank(a.health) - rank(b.health));
   return worst.map((one) => element('li', { 'data-key': JSON.stringify([one.member, one.text]), class: 'signed' },
-    sign(one.health), element('div', {}, ...about(one.member), foreign(one.text), ...(one.detail ? ['; ', foreign(one.detail)] : []), ' ',
+    sign(isCritical(one) ? 'critical' : one.health), element('div', {}, ...about(one.member), foreign(one.text), ...(one.detail ? ['; ', foreign(one.detail)] : []), ' ',
       past(one.since_ms, 'for'), label(one), nextStep(one.next), consequences(one, worst, cluster))));
 }
 
@@ -106,8 +160,27 @@ function consequences(cause, list, cluster) {
 
 /** @param {Cluster} cluster */
 export function notices(cluster) {
-  return cluster.notices.map((one) => element('li', { 'data-key': JSON.stringify([one.member, one.text]) },
-    ...about(one.member), foreign(one.text), label(one), nextStep(one.next)));
+  return noticeItems(cluster.notices.filter((one) => !isCritical(one)));
+}
+
+/**
+ * Equal ones of several members are one item.
+ * @param {import('./feed.js').Notice[]} list
+ */
+function noticeItems(list) {
+  /** @type {Map<string, import('./feed.js').Notice[]>} */
+  const groups = new Map();
+  for (const one of [...list].sort((a, b) => urgency(a.severity) - urgency(b.severity))) {
+    const key = JSON.stringify([one.code, one.text, one.next]);
+    groups.set(key, [...groups.get(key) ?? [], one]);
+  }
+  return [...groups].map(([key, same]) => {
+    const [one] = same, who = same.flatMap((other) => other.member ?? []).sort();
+    const severity = SEVERITIES.find((name) => name === one.severity);
+    const subject = who.length > 1 ? [...about(`${who.join(', ')}:`), 'each '] : about(one.member);
+    return element('li', { 'data-key': key, class: severity ? 'signed' : '' }, severity ? sign(severity) : null,
+      element('div', {}, ...subject, foreign(one.text), label(one), nextStep(one.next)));
+  });
 }
 
 /** @param {string | null} next */

@@ -162,18 +162,19 @@ module PuppetX
         "#{proven.size} of #{size} members #{'known to be ' unless proven == serving}healthy"
       end
 
-      def headline(cluster, count)
+      def headline(cluster, count, severity)
         accepted = cluster['accepted'].to_a.size
         parts = [cluster['health'], STATES.fetch(cluster['state'], cluster['state']), count,
                  ('paused' if cluster['paused']), ("#{accepted} accepted" if accepted.positive?)]
-        "#{cluster['cluster']}: #{parts.grep(/./).uniq.join(', ')}"
+        "#{"[#{severity}] " if severity}#{cluster['cluster']}: #{parts.grep(/./).uniq.join(', ')}"
       end
 
       def lines_of(cluster, count, terminal)
         view = Cli::TerminalStatus.new(cluster) if terminal
         body = view ? view.entries + view.members : reasons_of(cluster) + Plan::Table.lines(rows_of(cluster['members']))
         body += writer_lines(cluster['members']) + cluster['backups'].flat_map { |one| BackupStatus.lines(one) }
-        [headline(cluster, count), *body.map { |line| "  #{line}" }].map { |line| Plan::Table.printable(line) }
+        [headline(cluster, count, view&.severity), *body.map { |line| "  #{line}" }]
+          .map { |line| Plan::Table.printable(line) }
       end
 
       def writer_lines(members)

@@ -1,5 +1,7 @@
 # frozen_string_literal: true
 
+require 'io/console'
+
 module PuppetX
   module Galera
     module Cli
@@ -14,13 +16,25 @@ module PuppetX
           last = ''
           loop do
             text = yield
-            out.puts("#{CLEAR_SCREEN}#{Time.now.strftime('%T')}, every #{SECONDS} s; Ctrl-C ends it") if out.tty?
-            out.puts(text) if out.tty? || text != last
+            out.puts(out.tty? ? CLEAR_SCREEN + screen(text, out.winsize) : text) if out.tty? || text != last
             out.flush
             last = text
             sleep SECONDS
           end
         end
+
+        # The end gives way, so that the health and the worst problem do not scroll off. The cursor needs a row, too.
+        def self.screen(text, size)
+          height, width = size
+          whole = "#{Time.now.strftime('%T')}, every #{SECONDS} s; Ctrl-C ends it\n#{text}"
+          return whole if height < 3 || width.zero? # a terminal may not know its size
+
+          rows = whole.scan(/.{1,#{width}}/)
+          return whole if rows.size < height
+
+          [*rows.take(height - 2), "(#{rows.size - height + 2} more lines without --watch)"].join("\n")
+        end
+        private_class_method :screen
       end
     end
   end

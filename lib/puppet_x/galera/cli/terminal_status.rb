@@ -20,11 +20,17 @@ module PuppetX
 
         # The worst comes first. Entries with the same next step share it, and consequences stand below their cause.
         def entries
-          consequences, causes = (problems + waits + notices).partition { |one| one['cause'] }
-          groups = causes.group_by { |one| one['code'] }
-          results = consequences.group_by { |one| one['cause'] }
-          codes = groups.keys.sort_by.with_index { |code, index| [rank(groups[code] + results[code].to_a), index] }
-          codes.flat_map { |code| cause_lines(groups[code]) + result_lines(results[code].to_a) }
+          groups_with_results.flat_map { |group, results| cause_lines(group) + result_lines(results) }
+        end
+
+        # 'critical', 'warning' or nil
+        def severity
+          (SEVERITIES.take(2) & (problems + waits + notices).map { |one| one['severity'] }).first
+        end
+
+        # The entries without their advice and consequences
+        def causes
+          groups_with_results.flat_map { |group, _results| group.map { |one| line(one) } }
         end
 
         # Without columns that are empty
@@ -34,6 +40,14 @@ module PuppetX
         end
 
         private
+
+        def groups_with_results
+          consequences, causes = (problems + waits + notices).partition { |one| one['cause'] }
+          groups = causes.group_by { |one| one['code'] }
+          results = consequences.group_by { |one| one['cause'] }
+          codes = groups.keys.sort_by.with_index { |code, index| [rank(groups[code] + results[code].to_a), index] }
+          codes.map { |code| [groups[code], results[code].to_a] }
+        end
 
         def problems
           @cluster['problems'].zip(@cluster['doubts']).map { |one, text| one.merge('text' => text) }
@@ -46,7 +60,11 @@ module PuppetX
         end
 
         def notices
-          @cluster['notices'].map { |one| one.merge('text' => one.values_at('member', 'text').compact.join(' ')) }
+          @cluster['notices'].group_by { |one| one.values_at('code', 'text', 'next') }.values.map do |same|
+            names = same.filter_map { |one| one['member'] }.sort
+            subject = names.size > 1 ? ["#{names.join(', ')}: each"] : names
+            same.first.merge('text' => [*subject, same.first['text']].join(' '))
+          end
         end
 
         def rank(entries)
