@@ -65,6 +65,23 @@ tests:
     - resources: { db1: { Galera_observe: { data: { <<: *one, running: false, cluster_status: ~, sql: none } } } }
     - { at: 33s, expect: $round == 1 }
 
+  a server that was spared for its state transfer is stopped in the same run when the other side is gone:
+    - *formed
+    - resources:
+        db1: { Galera_observe: { data: { <<: *one, running: false, cluster_status: ~, sql: none } } }
+        db2:
+          Galera_observe:
+            data: &spared
+              <<: *two
+              held: false
+              connected: true
+              spared: $resource.hold
+              safe_to_bootstrap: $resource.hold # shows whether the last check was to stop the server
+      run: [db1, db2]
+    - { at: 20s, expect: { "galera::host[db2]": $the_round == 1 and !$here.safe_to_bootstrap } }
+    - resources: { db2: { Galera_observe: { data: { <<: *spared, connected: false } } } }
+    - { at: 21s, expect: { "galera::host[db2]": $here.safe_to_bootstrap == true } }
+
   the wait ends when an operator chooses a member:
     - *formed
     - *split

@@ -59,14 +59,16 @@ module Lab
       serves = member['plan'] == ARBITRATOR ? runs_arbitrator?(machine) : serves?(machine)
       told = member['health'] == 'healthy'
       measured = metrics.scan(SERVING).to_h[member['certname']] == '1'
-      return if told == measured && (told == serves || (serves && impaired?(member)))
+      return if told == measured && (told == serves || (serves && impaired?(member, machine)))
 
       "#{machine.name} #{serves ? 'serves' : 'does not serve'}, and is shown as #{member['state']} " \
         "(#{member['health']}, metric #{measured ? 1 : 0})"
     end
 
-    # It is Primary, but lags or refuses clients. The scenarios in health.rb check the causes.
-    def impaired?(member)
+    # It is Primary, but lags or refuses clients, or its watcher is dead. The scenarios in health.rb check the causes.
+    def impaired?(member, machine)
+      return !machine.try('pgrep', '-x', 'galera-watch').ok? if member['health'] == 'unknown'
+
       member['health'] == 'degraded' && %w[Primary/Synced Primary/Donor/Desynced].include?(member['state'])
     end
 

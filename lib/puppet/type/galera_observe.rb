@@ -40,6 +40,8 @@ Puppet::Type.newtype(:galera_observe) do
     | `last_view` | the number of members in the last Primary component, if Galera has saved it and may restore it; undef after a clean stop |
     | `companions` | Galera's names of the members of the last Primary component, this node first; or undef |
     | `unreachable` | those of `peers` that this node cannot reach; empty while the server is Primary or receives a state transfer |
+    | `connected` | whether the server has a connection to another member |
+    | `spared` | whether `hold` has left the server running because of a state transfer |
     | `snapshot` | SHA-256 of the snapshot installed by `db_snapshot_install`, or undef |
     | `recovery_error` | the first errors of a crash recovery that has failed, or undef |
     | `transfer_interrupted` | whether a state transfer was interrupted |

@@ -85,8 +85,9 @@ RSpec.describe 'The type galera_observe' do
     state.release
     allow(unit).to receive(:look).and_return(look('activating', running: true))
     allow(PuppetX::Galera::Reach).to receive(:transferring?).with(4567).and_return(true)
-    expect(apply(resource(:galera_observe, hold: true)).changed).to be false
-    expect(state.held?).to be false
+    holding = resource(:galera_observe, hold: true)
+    expect(apply(holding).changed).to be false
+    expect(holding.plan_data).to include('held' => false, 'spared' => true)
   end
 
   it 'stops one that waits for a donor, or starts over what an interrupted transfer left' do

@@ -33,7 +33,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
     ended ||= end_of_server(seen)
     seen.merge('run' => PuppetX::Plan::RunId.of(resource.catalog), 'ended' => ended, 'protocol_refused' => refused,
                'nobody_reached' => PuppetX::Galera::StartWatch.nobody_reached?(ended),
-               'unreachable' => unreachable(seen),
+               'unreachable' => unreachable(seen), **connections,
                'datadir' => datadir.path, 'error_log' => server.error_log, 'emergency' => emergency,
                **defaults.to_h { |name, default| ["own_#{name}", default.set_by_user?] },
                'stunnel' => !PuppetX::Galera::Command.which('stunnel').nil?, **duties(seen), **places,
@@ -204,13 +204,18 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
   # that cannot be asked. One that is being sent its data has a Primary donor; one that waits for a donor has the same
   # files and processes.
   def may_be_primary?(look, status)
-    return true if being_sent_data?
+    @spared = being_sent_data?
+    return true if @spared
 
     case status.sql
     when 'ok' then !%w[non-Primary Disconnected].include?(status.cluster_status)
     when 'none' then look.active_state == 'active'
     else true
     end
+  end
+
+  def connections
+    { 'spared' => @spared, 'connected' => PuppetX::Galera::Reach.connected?(PuppetX::Galera::PeerProbe::PORT) }
   end
 
   def being_sent_data?
