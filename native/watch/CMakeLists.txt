@@ -21,6 +21,7 @@ plan_layer(watch
           client_probe.cc accounts.cc prober.cc scheduled_events.cc session.cc stall_meter.cc account_meter.cc
           long_work.cc work_meter.cc work_monitor.cc election.cc elector.cc writer_table.cc
           binlog_filters.cc client_sockets.cc ip_address.cc lock_plugin.cc proxies.cc writer_sessions.cc writer_term.cc
+          keepalive.cc
   DEPENDS protocol transport base
   SYSTEM ${MARIADB_STATIC} ${ZLIB_STATIC} ${SYSTEMD} OpenSSL::SSL OpenSSL::Crypto Threads::Threads dl m plan_boost)
 target_include_directories(plan_watch SYSTEM PRIVATE ${PLAN_DEPS}/libmariadb/include)

@@ -116,9 +116,9 @@ std::optional<std::int64_t> pages_left(const fs::path& log, std::optional<std::i
   return number_after(tail.substr(tail.rfind('\n', tail.size() - 2) + 1), "InnoDB: To recover: ");
 }
 
-LongWork work_of(const std::string& task, const Process& server) {
-  return {.task = task, .pid = static_cast<int>(number(server.path.filename().native()).value_or(0))};
-}
+int pid_of(const Process& one) { return static_cast<int>(number(one.path.filename().native()).value_or(0)); }
+
+LongWork work_of(const std::string& task, const Process& server) { return {.task = task, .pid = pid_of(server)}; }
 
 std::optional<LongWork> recovery(const WorkSources& sources, const Process& server) {
   LongWork work = work_of("recovery", server);
@@ -155,6 +155,14 @@ std::optional<LongWork> find_long_work(const WorkSources& sources, Server server
     if (one.in_unit && !(work.task == "transfer" && is_server(one))) readable |= add_counters(work, one);
   }
   return readable ? std::optional(work) : std::nullopt;
+}
+
+std::vector<int> pids_in_unit(const WorkSources& sources) {
+  std::vector<int> pids;
+  for (const auto& one : processes(sources)) {
+    if (one.in_unit) pids.push_back(pid_of(one));
+  }
+  return pids;
 }
 
 // Binary logs and the gcache are not sent.

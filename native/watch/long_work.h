@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "watch/seen.h"
 
@@ -32,5 +33,7 @@ struct WorkSources {
 
 // About how much a full state transfer from this data directory sends. It takes long with many tables.
 [[nodiscard]] std::int64_t transfer_bytes(const std::filesystem::path& datadir);
+
+[[nodiscard]] std::vector<int> pids_in_unit(const WorkSources& sources);
 
 }  // namespace plan::watch

@@ -3,6 +3,8 @@
 #include <string>
 #include <utility>
 
+#include "watch/keepalive.h"
+
 namespace plan::watch {
 namespace {
 
@@ -28,12 +30,25 @@ boost::json::object WorkMonitor::poll(const Seen& seen, WorkMeter::Time now) {
     // A transfer can fail within seconds.
     const bool early = server_ == Server::starting && !transferring_ && now - changed_ < WorkMeter::kShortest;
     due_ = early ? now : now + WorkMeter::kInterval;
-    sampling_ = std::async(std::launch::async, &WorkMonitor::sample, this, server_, flush_bytes_, now);
+    sampling_ = std::async(std::launch::async, &WorkMonitor::sample, this, server_, seen.answer.local_state == "Synced",
+                           flush_bytes_, now);
   }
   return result_;
 }
 
-boost::json::object WorkMonitor::sample(Server server, std::int64_t flush_bytes, WorkMeter::Time now) {
+void WorkMonitor::guard_transfers() {
+  constexpr int kFullTransferPort = 4444;
+  constexpr int kIncrementalTransferPort = 4568;
+  for (const int pid : pids_in_unit(sources_)) {
+    if (const auto error = enable_keepalives(pid, {kFullTransferPort, kIncrementalTransferPort})) {
+      keepalives_.say(Level::warning, "cannot enable keepalives for state transfers: " + error.message() +
+                                          "; if a donor loses power and this member then hangs, kill its server");
+    }
+  }
+}
+
+boost::json::object WorkMonitor::sample(Server server, bool synced, std::int64_t flush_bytes, WorkMeter::Time now) {
+  if (!synced) guard_transfers();
   const auto work = find_long_work(sources_, server);
   transferring_ = work && work->task == "transfer";
   if (!work || work->task != "donation") {

@@ -6,6 +6,7 @@
 #include <future>
 #include <optional>
 
+#include "watch/log.h"
 #include "watch/work_meter.h"
 
 namespace plan::watch {
@@ -21,12 +22,14 @@ class WorkMonitor {
   [[nodiscard]] bool is_transferring() const { return transferring_; }
 
  private:
-  boost::json::object sample(Server server, std::int64_t flush_bytes, WorkMeter::Time now);
+  boost::json::object sample(Server server, bool synced, std::int64_t flush_bytes, WorkMeter::Time now);
+  void guard_transfers();
 
-  // Only sample() uses these three.
+  // Only sample() uses these four.
   WorkSources sources_;
   WorkMeter meter_;
   std::optional<std::int64_t> donated_bytes_;
+  Topic keepalives_;
 
   std::atomic<bool> transferring_ = false;
   Server server_ = Server::down;
