@@ -31,6 +31,20 @@ RSpec.describe 'The type galera_observe' do
     expect(found).to eq([true, false, false])
   end
 
+  # From a joiner of MariaDB 10.11.19, whose position then went from 2541 to 2548 without those rows
+  failed = "[ERROR] WSREP: Receiving IST failed, node restart required: IST didn't contain all write sets"
+  skipped = '[Warning] WSREP: trx protocol version: 6 does not match certification protocol version: -1'
+  { [failed, skipped] => true, [failed] => false }.to_a.product([true, false]).each do |(log, incomplete), hold|
+    it "takes data for incomplete only if write sets were skipped (#{incomplete}) after a transfer, hold: #{hold}" do
+      allow(unit).to receive_messages(look: look('active', running: true), journal: log)
+      allow(server).to receive(:status)
+        .and_return(PuppetX::Galera::Server::Status.new(sql: 'ok', cluster_status: 'Disconnected'))
+      hold ? apply(resource(:galera_observe, hold: true)) : resource(:galera_observe).plan_data
+      expect(%w[sst_in_progress galera-needs-transfer].map { |name| File.exist?(File.join(directory, name)) })
+        .to eq([incomplete] * 2)
+    end
+  end
+
   it 'only looks unless it is told to hold' do
     status = apply(resource(:galera_observe))
     expect([status.changed, status.failed]).to eq([false, false])

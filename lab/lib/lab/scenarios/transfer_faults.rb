@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-# One side of a full state transfer fails, while the donor is the only member that serves.
+# One side of a state transfer fails, while the donor is the only member that serves.
 module Lab
   # What these have in common.
   class Scenario
@@ -25,9 +25,9 @@ module Lab
       end
     end
 
-    def with_slow_link(machine)
+    def with_slow_link(machine, rate = '160mbit')
       tc = ['nsenter', "--net=#{Network.namespace_path(machine.name)}", 'tc', 'qdisc']
-      Shell.run(*tc, *%w[add dev eth0 root tbf rate 160mbit burst 256kb latency 50ms])
+      Shell.run(*tc, *%w[add dev eth0 root tbf burst 256kb latency 50ms rate], rate)
       yield
     ensure
       Shell.run(*tc, *%w[del dev eth0 root])
@@ -42,6 +42,37 @@ module Lab
       note format('both are Synced after %.0f s', Shell.now - from)
       member(3).run('systemctl', 'start', '--no-block', Settings::MARIADB_UNIT)
       expect_back_by_itself(workload, restarts: 0..1)
+    end
+  end
+
+  Scenario.define 'donor-lost-in-ist', 'the donor loses power during an incremental transfer: nobody hangs' do
+    with_workload do |workload|
+      [3, 2].each { |number| stop_database(member(number)) }
+      as_root(member(1), Scenario::BALLAST)
+      with_slow_link(member(1), '8mbit') do
+        bytes = bytes_received(member(2)) + 8_000_000
+        member(2).run('systemctl', 'start', '--no-block', Settings::MARIADB_UNIT)
+        Shell.wait_until('a part of the transfer', seconds: 90) { bytes_received(member(2)) > bytes }
+        cut(member(1))
+      end
+      boot(member(1))
+      expect_transfer_survived(workload)
+    end
+  end
+
+  # db3 misses that db2 has joined, and so sends it too little of the certification index.
+  Scenario.define 'donor-just-joined', 'the last step of a full transfer fails under writes: no row is skipped' do
+    formed_cluster(Scenario::BY_BACKUP)
+    keep_ledger do |ledger|
+      [3, 2].each { |number| stop_database(member(number)) }.each.with_index(2) do |number, size|
+        member(number).run('sh', '-c', 'rm /var/lib/mysql/grastate.dat && systemctl start --no-block mariadb')
+        wait_for_size(member(1), size)
+      end
+      await_journal(member(3), Settings::MARIADB_UNIT, /Shifting PRIMARY -> JOINER(?!.*-> JOINED)/m)
+      as_root(member(1), 'SET GLOBAL wsrep_desync = ON')
+      await_journal(member(2), Settings::MARIADB_UNIT, /node restart required/)
+      as_root(member(1), 'SET GLOBAL wsrep_desync = OFF')
+      expect_back_by_itself(ledger, restarts: 0..0)
     end
   end
 

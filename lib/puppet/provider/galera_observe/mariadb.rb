@@ -54,6 +54,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
   # The hold comes first, so that nothing can start mariadbd again behind the stop.
   def hold=(_value)
     state.hold
+    mark_skipped_writes if unit.look.running? && server.status.disconnected?
     unit.stop(patience: resource[:stop_timeout])
     state.withdraw_token
   end
@@ -67,7 +68,17 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
     end
     seen = PuppetX::Galera::Observation.new(unit: unit, datadir: datadir, state: state, server: server).to_h
     record(seen['verdict']) if seen['verdict'] && !resource.noop?
+    mark_skipped_writes if seen['cluster_status'] == 'Disconnected' && !resource.noop?
     seen
+  end
+
+  # After a plain restart the member would be Synced without those rows.
+  def mark_skipped_writes
+    return if datadir.transfer_files?
+    return unless PuppetX::Galera::StartWatch.new(unit: unit, server: server).skipped_writes?(unit.look)
+
+    marks.note_incomplete
+    Puppet.warning("#{unit.name} has skipped writes after a failed state transfer, so it takes a full one again")
   end
 
   # Whether Galera refused the last start, and its errors unless the server was held already.

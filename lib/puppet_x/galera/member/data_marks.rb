@@ -76,6 +76,12 @@ module PuppetX
         clear_rejection
       end
 
+      # The data lacks rows that its position claims. It then counts as an interrupted transfer.
+      def note_incomplete
+        write(NEEDS_TRANSFER, "incomplete\n")
+        write(Datadir::TRANSFER_FILES.first, '')
+      end
+
       # The data has lost its state UUID for a harmless reason.
       def note_contained
         write(NEEDS_TRANSFER, "contained\n")

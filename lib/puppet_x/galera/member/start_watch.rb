@@ -41,6 +41,11 @@ module PuppetX
       # server runs on, but has left the group.
       RESTART_REQUIRED = /node restart required/.freeze
 
+      # If that happens after a full transfer, the server works off its queue without a whole certification index. It
+      # discards write sets, and still advances its position. Each of these lists shows that.
+      SKIPPED_WRITES = [[/does not match certification protocol version: -1/],
+                        [/Cert\. index preload up to/, /IST preload starting/, RESTART_REQUIRED]].freeze
+
       # Decided upon by what is quoted, however much was said after it.
       DECISIVE = Regexp.union(NOBODY_REACHED, AHEAD_OF_GROUP, NOTHING_SENT, DataRelease::NEWER_PROTOCOL).freeze
 
@@ -87,6 +92,13 @@ module PuppetX
         quoted_from(look, @log ? @log.of_last_start(JOURNAL_LINES) : [])
       end
 
+      # Of a server that has left its group
+      def skipped_writes?(look)
+        count = 5 * JOURNAL_LINES
+        lines = @unit.journal(count, look.invocation) + (@log ? @log.of_last_start(count) : [])
+        SKIPPED_WRITES.any? { |signs| signs.all? { |sign| lines.any?(sign) } }
+      end
+
       private
 
       def quoted_from(look, logged)
@@ -110,12 +122,14 @@ module PuppetX
         Outcome.new(status: status, failed: !why.nil?, reason: why, look: look)
       end
 
-      # Once, if Galera asks for it.
+      # Once, if Galera asks for it. After skipped writes, the plan's next check has to mark the data first.
       def start_over(look)
         return if @started_over || !every(:words, LOOK_AT_LEAST) { reason(look) }.match?(RESTART_REQUIRED)
 
-        Puppet.notice("#{@unit.name}: the state transfer from the donor was incomplete; restarting the server")
         @started_over = true
+        return if skipped_writes?(look)
+
+        Puppet.notice("#{@unit.name}: the state transfer from the donor was incomplete; restarting the server")
         @unit.stop(patience: Unit::STOP_PATIENCE)
         @log&.mark
         @unit.start
