@@ -90,8 +90,10 @@ module Lab
       Shell.step("members: #{names.length} with new disks") do
         remove(instead_of)
         machines = names.map { |name| Machine.new(name) }
-        machines.each { |machine| create_member(machine, trees.fetch(roots[machine.name])) }
-        machines.each { |machine| copy_plugins(machine) }
+        machines.each do |machine|
+          create_member(machine, trees.fetch(roots[machine.name]))
+          copy_plugins(machine)
+        end
         machines.each(&:boot)
         machines.each(&:wait_until_booted)
         machines.each { |machine| start_database_at_boot(machine) } if installed

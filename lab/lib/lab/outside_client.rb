@@ -25,7 +25,7 @@ module Lab
     # The clients run until the block ends, on a host of their own. The block gets a lambda that returns what they have
     # seen so far.
     def self.watch(setup, log)
-      setup.servers.each { |machine| Status.query(machine, 'KILL USER outside') } # an earlier outage may have left locks
+      setup.servers.each { |machine| Status.query(machine, 'KILL USER outside') } # an earlier outage may leave locks
       setup.servers.first.run('mariadb', '--execute', SETUP)
       Network.up('client')
       seen = lambda do

@@ -320,6 +320,13 @@ RSpec.describe 'start-mariadbd' do
     expect(File.exist?(path('galera.cache'))).to be false
   end
 
+  it 'takes the position from incomplete data, since Galera would believe it after a clean stop' do
+    File.write(path('galera-needs-transfer'), "incomplete\n")
+    File.write(path('grastate.dat'), "uuid:    97193ca2-054f-11f2-a38d-82d85cb548dd\nseqno:   525\n")
+    start
+    expect(File.read(path('grastate.dat'))).to match(/\Auuid: +[0-]+\nseqno: +-1$/)
+  end
+
   describe 'and the agent, on the same data directory' do
     view = ->(number, flag) { "view_id: 3 a #{number}\nbootstrap: #{flag}\nmember: a 0\n" }
     ready = { 'galera-ready' => "view_id: 3 a 4\n" }

@@ -78,7 +78,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
     return unless PuppetX::Galera::StartWatch.new(unit: unit, server: server).skipped_writes?(unit.look)
 
     marks.note_incomplete
-    Puppet.warning("#{unit.name} has skipped writes after a failed state transfer, so it takes a full one again")
+    Puppet.warning("#{unit.name} may have skipped writes after a failed state transfer, so it takes a full one")
   end
 
   # Whether Galera refused the last start, and its errors unless the server was held already.
