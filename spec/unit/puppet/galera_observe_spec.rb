@@ -34,8 +34,10 @@ RSpec.describe 'The type galera_observe' do
   # From a joiner of MariaDB 10.11.19, whose position then went from 2541 to 2548 without those rows
   failed = "[ERROR] WSREP: Receiving IST failed, node restart required: IST didn't contain all write sets"
   skipped = '[Warning] WSREP: trx protocol version: 6 does not match certification protocol version: -1'
-  { [failed, skipped] => true, [failed] => false }.to_a.product([true, false]).each do |(log, incomplete), hold|
-    it "takes data for incomplete only if write sets were skipped (#{incomplete}) after a transfer, hold: #{hold}" do
+  synced = '[Note] WSREP: Synchronized with group, ready for connections'
+  logs = { [failed, skipped] => true, [failed] => false, [skipped, synced, failed] => false }
+  logs.to_a.product([true, false]).each do |(log, incomplete), hold|
+    it "takes data for incomplete only if a joiner has skipped write sets (#{log.size} lines, hold: #{hold})" do
       allow(unit).to receive_messages(look: look('active', running: true), journal: log)
       allow(server).to receive(:status)
         .and_return(PuppetX::Galera::Server::Status.new(sql: 'ok', cluster_status: 'Disconnected'))

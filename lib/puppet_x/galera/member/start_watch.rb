@@ -45,6 +45,7 @@ module PuppetX
       # discards write sets, and still advances its position. Each of these lists shows that.
       SKIPPED_WRITES = [[/does not match certification protocol version: -1/],
                         [/Cert\. index preload up to/, /IST preload starting/, RESTART_REQUIRED]].freeze
+      SYNCED = /Synchronized with group/.freeze
 
       # Decided upon by what is quoted, however much was said after it.
       DECISIVE = Regexp.union(NOBODY_REACHED, AHEAD_OF_GROUP, NOTHING_SENT, DataRelease::NEWER_PROTOCOL).freeze
@@ -92,11 +93,11 @@ module PuppetX
         quoted_from(look, @log ? @log.of_last_start(JOURNAL_LINES) : [])
       end
 
-      # Of a server that has left its group
+      # Of a server that has left its group. One that has served may have rows of its own, and must pass the gate.
       def skipped_writes?(look)
         count = 5 * JOURNAL_LINES
         lines = @unit.journal(count, look.invocation) + (@log ? @log.of_last_start(count) : [])
-        SKIPPED_WRITES.any? { |signs| signs.all? { |sign| lines.any?(sign) } }
+        lines.none?(SYNCED) && SKIPPED_WRITES.any? { |signs| signs.all? { |sign| lines.any?(sign) } }
       end
 
       private
