@@ -96,8 +96,11 @@ class Released : public testing::Test {
     }
     // Its store is older than the saved state of db3.
     if (state == "51c0743a/one-in-maintenance") {
-      world_.expect("db3.lab.test Galera::Host[member]: knows messages that are not in this store");
-      world_.expect("db3.lab.test Galera::Host[member]: refused: sequence_gap");
+      for (const char* text : {"db3.lab.test Galera::Host[member]: knows messages that are not in this store",
+                               "message 126 was acknowledged, but only 122 are in this store", "starts over",
+                               "the store was rolled back;", "received unexpected results"}) {
+        world_.expect(text);
+      }
     }
     orchestrator_->start();
   }
