@@ -13,7 +13,7 @@ RSpec.describe 'the Bolt tasks' do
     face = Puppet::Face[:galera, :current]
     (face.actions - %i[help completion]).each do |action|
       parameters = JSON.parse(File.read(File.join(folder, "#{action}.json"))).fetch('parameters').keys
-      options = face.get_action(action).options.map(&:to_s) - %w[offline accept_data_loss watch]
+      options = face.get_action(action).options.map(&:to_s) - %w[offline accept_data_loss watch nagios]
       argument = { open_copy: 'directory' }[action]
       expect(parameters - %w[cluster member action release line lines schema table] - [argument])
         .to match_array(options.map { |name| %w[yes dry_run].include?(name) ? 'confirm' : name })

@@ -203,7 +203,7 @@ module Lab
 
     # The first pluginsync would download them one by one, for half a minute. The demo shows that it does.
     def copy_plugins(machine)
-      plugins = File.join(server.machine.disk, server.environment.path('modules/galera/lib'))
+      plugins = File.join(server.machine.disk, Settings::ENVIRONMENT_DIR, 'modules/galera/lib')
       copy(plugins, File.join(machine.disk, machine.platform.plugindir)) if File.directory?(plugins)
     end
 
