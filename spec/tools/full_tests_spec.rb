@@ -56,6 +56,11 @@ RSpec.describe FullTests do
     expect(File.read("#{folder}/both")).to match(/\A(ab|ba)$/)
   end
 
+  it 'keeps the results for a tag and for its negation apart' do
+    commands.replace([script('test long = long'), script('test long = ~long')])
+    expect(tests.tap(&:run).remaining).to eq(commands.drop(1))
+  end
+
   it 'makes shards of about equal length' do
     all = [1, 2, 9, 4, 3].map { |minutes| TestCommand.new([], minutes) }
     expect(TestCommand.shards(all, 2).map { |shard| shard.map(&:minutes) }).to eq([[9, 1], [4, 3, 2]])

@@ -83,6 +83,6 @@ class FullTests
   end
 
   def path(command, *name)
-    File.join(@folder, command.to_s.scan(/\w[\w.]*/).join('-'), *name)
+    File.join(@folder, command.to_s.scan(/~?\w[\w.]*/).join('-'), *name)
   end
 end
