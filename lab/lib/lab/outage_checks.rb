@@ -54,7 +54,7 @@ module Lab
     end
 
     def ids(table, machine = @servers.first)
-      machine.try('mariadb', '-BNe', "SET wsrep_sync_wait = 1; SELECT id FROM #{table}").out.split.map(&:to_i)
+      machine.run('mariadb', '-BNe', "SET wsrep_sync_wait = 1; SELECT id FROM #{table}").split.map(&:to_i)
     end
 
     def complaint_of_copies(kept, table, ids)
@@ -66,6 +66,8 @@ module Lab
     def lost_orders(machine, orders)
       lost = orders - ids('outside.orders', machine)
       "#{machine.name} lacks #{lost.size} of the #{orders.size} rows of pooled clients" if lost.any?
+    rescue Error => e
+      "the rows of pooled clients cannot be read on #{machine.name}: #{e.message.lines.last.strip}"
     end
 
     def lagging_replica(orders)
