@@ -34,8 +34,8 @@ RSpec.describe 'The type galera_observe' do
   # From a joiner of MariaDB 10.11.19, whose position then went from 2541 to 2548 without those rows
   failed = "[ERROR] WSREP: Receiving IST failed, node restart required: IST didn't contain all write sets"
   skipped = '[Warning] WSREP: trx protocol version: 6 does not match certification protocol version: -1'
-  synced = '[Note] WSREP: Synchronized with group, ready for connections'
-  logs = { [failed, skipped] => true, [failed] => false, [skipped, synced, failed] => false }
+  joined = '[Note] WSREP: Synchronized with group, ready for connections'
+  logs = { [failed, skipped] => true, [failed] => false, [skipped, joined, failed] => false }
   logs.to_a.product([true, false]).each do |(log, incomplete), hold|
     it "takes data for incomplete only if a joiner has skipped write sets (#{log.size} lines, hold: #{hold})" do
       allow(unit).to receive_messages(look: look('active', running: true), journal: log)
