@@ -562,6 +562,7 @@ components:
       type: object
       required: [protocol, known, run]
       properties:
+        verdicts: {type: object, description: those of the member in the overview}
         protocol: {type: integer, enum: [1]}
         known: {type: string, description: changes whenever `run` changes}
         health: {type: string, description: 'of the cluster, as in its overview'}
@@ -669,6 +670,12 @@ components:
               run: {type: string, nullable: true, description: why its agent should run now}
               reporting: {type: boolean, description: its watcher or its agent has reported lately}
               announcement_due: {type: boolean, description: planned work should wait for its next agent run}
+              unavailable: {type: boolean, description: planned work cannot count on it}
+              duties:
+                type: object
+                nullable: true
+                description: 'by duty that is limited (writer, readers, donor, backup): its level (last or no) and code'
+              verdicts: {type: object, description: 'for its watcher: by code, whether that fault applies'}
               release: {type: string, nullable: true, description: of MariaDB}
               run_obstacle: {type: string, nullable: true, description: 'why its agent would not run by itself, and what to do'}
               pause:

@@ -1,10 +1,6 @@
 ---
 # Faults of the module that `lab/outages --pairs` finds, and that are not fixed yet. A pair that matches `pairs` and breaks
 # only these `rules` counts as known. If the `example` passes, it counts as failed until its entry is removed.
-- fault: a member that has failed a comparison is a donor
-  example: other_rows+rebuild
-  pairs: other_rows+{rebuild,*_power,writer_killed}
-  rules: [rows]
 - fault: the writer keeps the sessions that a proxy has dropped, with their locks
   example: read_only_member+proxy_loses_writer
   pairs: '*+proxy_loses_writer'

@@ -34,6 +34,8 @@
 # @param probe_skips_init_connect
 #   Whether each member grants `CONNECTION ADMIN` to the account of its client probe, outside of replication. Set it if
 #   `init_connect` writes or needs privileges. Going back to `false` does not revoke it.
+# @param reserve_writer
+#   Whether this member is the writer only while no other can be, for example in a far zone or as a server for reports.
 #
 # @example A health check for HAProxy, in Hiera
 #   # galera::watcher::health_port: 9200
@@ -45,6 +47,7 @@ class galera::watcher (
   Boolean                     $available_when_donor     = false,
   Boolean                     $available_when_read_only = true,
   Boolean                     $probe_skips_init_connect = false,
+  Boolean                     $reserve_writer           = false,
 
   Optional[Variant[Galera::Address, Galera::Absolute_path]] $client_address   = undef,
   Optional[Integer[0, 300]]                                 $handover_timeout = undef,
@@ -138,6 +141,7 @@ class galera::watcher (
           'agent_runs'               => $agent_runs,
           'health_port'              => $health_port,
           'handover_timeout'         => $handover_timeout,
+          'reserve_writer'           => $reserve_writer,
           'available_when_donor'     => $available_when_donor,
           'available_when_read_only' => $available_when_read_only,
       }),

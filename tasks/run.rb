@@ -23,12 +23,12 @@ class GaleraTask
     'demote' => -> { change(:demote, [], 'timeout', 'title') },
     'promote' => -> { on_replica(:promote, [], 'force') },
     'replica' => -> { on_replica(:replica, [*@parameters['action']], 'until', 'until_seqno') },
-    'restart' => -> { change(:restart, [*@member], 'timeout', 'reboot', 'cancel', 'allow_read_only') },
+    'restart' => -> { change(:restart, [*@member], 'timeout', 'reboot', 'cancel', 'allow_read_only', 'force') },
     'switchover' => -> { change(:switchover, [*@member], 'timeout', 'max_wait', 'cut') },
     'maintenance' => lambda {
-      change(:maintenance, [@member, switch], 'timeout', 'for', 'until', 'allow_read_only')
+      change(:maintenance, [@member, switch], 'timeout', 'for', 'until', 'allow_read_only', 'force')
     },
-    'rebuild' => -> { change(:rebuild, [@member], 'timeout', 'from', 'discard', 'cancel') },
+    'rebuild' => -> { change(:rebuild, [@member], 'timeout', 'from', 'discard', 'cancel', 'force') },
     'open_copy' => -> { invoke(:open_copy, [*@parameters['directory']], options('close', 'service')) },
     'pause' => -> { change(:pause, [], 'timeout', 'for', 'until') },
     'resume' => -> { change(:resume, [], 'timeout') },

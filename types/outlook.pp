@@ -16,7 +16,7 @@
 # states to create one, or is `undecided` before its first start.
 # `key_holders`: the nodes that were sent the keyring's newest authority.
 # `entropy_request`: when this number changes, members report their keys with new entropy.
-# `without_accounts`: the members that have lost their accounts, and should not be donors.
+# `without_accounts`: the members that should not be donors, whatever their fault; members of 0.5.0 know this name.
 type Galera::Outlook = Struct[{
   primaries              => Array[String[1]],
   Optional[welcome]      => Hash[String[1], String],

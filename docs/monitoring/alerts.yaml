@@ -31,7 +31,8 @@ groups:
       # rolling restart have such spells of other codes, and those of flow control come with writes_stalled.
       - alert: GaleraCheckRecurring
         expr: >-
-          count_over_time(plan_orchestrator_check{code=~"writes_stalled|disk_full|no_writer|proxy_without_writer"}[15m:15s]) >= 10
+          count_over_time(plan_orchestrator_check{
+          code=~"writes_stalled|disk_full|disk_slow|writer_full|no_writer|proxy_without_writer"}[15m:15s]) >= 10
           unless on (job, instance, cluster, code)
           last_over_time(ALERTS{alertname="GaleraCheckCritical", alertstate="firing"}[15m])
           unless on (job, instance, cluster) last_over_time(cluster:galera_stopped_or_starting[15m])
@@ -145,6 +146,18 @@ groups:
           description: >-
             'puppet galera status {{ $labels.cluster }}' names the members that do not serve. One that receives all data
             from another needs no help. Otherwise run 'puppet agent -t' on it, and read what it says.
+
+      # The check member_crashes cannot see a machine that keeps rebooting or losing its network.
+      - alert: GaleraMemberFlapping
+        expr: >-
+          resets(plan_orchestrator_member_serving[1h]) >= 5
+          unless on (job, instance, cluster, member) plan_orchestrator_check{code="member_crashes"}
+          unless on (job, instance, cluster, member) plan_orchestrator_check_accepted{code="member_crashes"}
+          unless on (job, instance, cluster, member) max_over_time(plan_orchestrator_member_planned[1h]) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.member }} of {{ $labels.cluster }} keeps dropping out'
+          description: Run 'puppet galera history {{ $labels.cluster }}', and check that machine and its network.
 
       # Each member's value changes when it is done, so this fires 20 minutes after the last step.
       - alert: GaleraRestartStuck

@@ -1,7 +1,7 @@
 plan_apart(log.cc pacing.cc)
 plan_apart(client_probe.cc prober.cc scheduled_events.cc account_meter.cc)
-plan_apart(work_meter.cc)
-plan_apart(elector.cc writer_table.cc election.cc proxies.cc writer_sessions.cc writer_term.cc)
+plan_apart(work_meter.cc duties/availability.cc duties/conditions.cc duties/duties.cc)
+plan_apart(writer/elector.cc writer/writer_table.cc writer/election.cc writer/proxies.cc writer/writer_sessions.cc writer/writer_term.cc)
 
 # MariaDB's own client library, unpacked from Debian's package (tools/fetch-libmariadb). It wants the OpenSSL that the rest
 # has, and zlib.
@@ -15,13 +15,13 @@ find_library(SYSTEMD systemd REQUIRED)
 find_package(OpenSSL REQUIRED)
 
 plan_layer(watch
-  SOURCES availability.cc board.cc call.cc card.cc check_log.cc component_recorder.cc components.cc database.cc
+  SOURCES board.cc call.cc card.cc check_log.cc component_recorder.cc components.cc database.cc
           disk_space.cc gcache_meter.cc health_server.cc log.cc observer.cc pacing.cc puppet_agent.cc replication_meter.cc
           run_conditions.cc seen.cc server_socket.cc server_state.cc service.cc status_files.cc systemd.cc teller.cc watcher.cc
           client_probe.cc accounts.cc prober.cc scheduled_events.cc session.cc stall_meter.cc account_meter.cc
-          long_work.cc work_meter.cc work_monitor.cc election.cc elector.cc writer_table.cc
-          binlog_filters.cc client_sockets.cc ip_address.cc lock_plugin.cc proxies.cc writer_sessions.cc writer_term.cc
-          keepalive.cc
+          long_work.cc work_meter.cc work_monitor.cc writer/election.cc writer/elector.cc writer/writer_table.cc
+          writer/binlog_filters.cc writer/client_sockets.cc ip_address.cc writer/lock_plugin.cc writer/proxies.cc writer/writer_sessions.cc writer/writer_term.cc
+          keepalive.cc disk_meter.cc fault_history.cc duties/availability.cc duties/conditions.cc duties/duties.cc
   DEPENDS protocol transport base
   SYSTEM ${MARIADB_STATIC} ${ZLIB_STATIC} ${SYSTEMD} OpenSSL::SSL OpenSSL::Crypto Threads::Threads dl m plan_boost)
 target_include_directories(plan_watch SYSTEM PRIVATE ${PLAN_DEPS}/libmariadb/include)

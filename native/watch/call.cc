@@ -71,6 +71,12 @@ json::object write_clients(const WriterReport& writer) {
   return all;
 }
 
+void add_duties(json::object& all, const DutyReport& report) {
+  auto& duties = all["duties"].emplace_object();
+  for (const auto& [duty, limit] : report.limits) duties[duty] = {{"level", limit.level}, {"code", limit.code}};
+  all["codes"] = json::array(report.codes.begin(), report.codes.end());
+}
+
 // Apart from `seen`, in which orchestrators before 0.3.0 refuse arrays and objects.
 json::object write_details(const Seen& seen) {
   json::object settings;
@@ -78,6 +84,10 @@ json::object write_details(const Seen& seen) {
   json::object all = write_clients(seen.writer);
   all["components"] = to_json(seen.components);
   all["settings"] = std::move(settings);
+  add_duties(all, seen.duties);
+  if (seen.low_disk) all["low_disk"] = printable(*seen.low_disk);
+  if (seen.history.crashes > 0) all["crashes"] = seen.history.crashes;
+  if (seen.history.replication_was_off) all["replication_was_off"] = true;
   if (seen.failed_starts.all > 0) {
     all["failed_starts"] = seen.failed_starts.all;
     all["failed_transfers"] = seen.failed_starts.in_transfer;
@@ -135,6 +145,7 @@ std::string write_call(const std::string& cluster, const std::string& known, std
 std::string write_local_status(const std::string& cluster, const std::string& health, const Seen& seen) {
   json::object all = write_clients(seen.writer);
   all.insert({{"cluster", cluster}, {"health", health}, {"seen", write_seen(seen)}});
+  add_duties(all, seen.duties);
   return json::serialize(all);
 }
 
@@ -148,6 +159,9 @@ Result<Reply> read_reply(std::string_view body) {
     protocol::Fields why(*run, "run");
     reply.run = why.optional_text("reason", kMaxReason);
     if (why.error()) fields.fail(*why.error());
+  }
+  if (const auto* verdicts = fields.object("verdicts", false)) {
+    for (const auto& [code, applies] : *verdicts) reply.verdicts[std::string(code)] = applies == true;
   }
   if (fields.error()) return *fields.error();
   return reply;

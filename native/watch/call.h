@@ -22,6 +22,7 @@ struct Reply {
   std::string known;
   std::optional<std::string> run = {};   // why
   std::string health = {};               // of the cluster; empty from orchestrators before 0.4.0
+  Verdicts verdicts = {};                // none from those before 0.6.0
 
   bool operator==(const Reply&) const = default;
 };

@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "base/result.h"
-#include "watch/availability.h"
+#include "watch/duties/availability.h"
 
 namespace plan::watch {
 

@@ -5,7 +5,6 @@
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/socket.h>
-#include <sys/syscall.h>
 
 #include "watch/descriptor.h"
 #include "watch/server_socket.h"
@@ -38,25 +37,16 @@ bool enable_on(int socket) {
          (idle == kKeepaliveSeconds || set(IPPROTO_TCP, TCP_KEEPIDLE, kKeepaliveSeconds));
 }
 
-std::error_code error_unless_gone() { return {errno == ESRCH || errno == EBADF ? 0 : errno, std::generic_category()}; }
-
 }  // namespace
 
 std::error_code enable_keepalives(int pid, const std::set<int>& ports) {
-  const auto sockets = sockets_of(pid);
-  if (sockets.empty()) return {};
-  const Descriptor process(static_cast<int>(::syscall(SYS_pidfd_open, pid, 0)));
-  if (!process.valid()) return error_unless_gone();
-  for (const auto& [inode, number] : sockets) {
-    const Descriptor socket(static_cast<int>(::syscall(SYS_pidfd_getfd, process.get(), number, 0)));
-    if (!socket.valid()) {
-      if (const auto error = error_unless_gone()) return error;
-    } else if (ports.contains(port_at(::getsockname, socket.get())) ||
-               ports.contains(port_at(::getpeername, socket.get()))) {
-      if (!enable_on(socket.get())) return error_unless_gone();
-    }
-  }
-  return {};
+  std::error_code refused;
+  const auto uncopied = copy_sockets(pid, [&](Descriptor socket) {
+    const bool matches =
+        ports.contains(port_at(::getsockname, socket.get())) || ports.contains(port_at(::getpeername, socket.get()));
+    if (matches && !enable_on(socket.get())) refused = {errno, std::generic_category()};
+  });
+  return uncopied ? uncopied : refused;
 }
 
 }  // namespace plan::watch

@@ -99,11 +99,7 @@ bool add_counters(LongWork& work, const Process& one) {
   work.read_bytes += number_after(io, "\nread_bytes: ").value_or(0);
   work.written_bytes += number_after(io, "\nwrite_bytes: ").value_or(0);
   if (work.task == "upgrade" || work.task == "donation") return !io.empty();  // it may have thousands of threads
-  for (const auto& thread : numbered_entries(one.path / "task")) {
-    const std::string status = content(thread / "status");
-    if (!has(status, "\nState:\tD")) continue;
-    work.disk_waits[thread.filename()] = number_after(status, "\nvoluntary_ctxt_switches:\t").value_or(0);
-  }
+  work.disk_waits.merge(disk_waits_of(one.path));
   return !io.empty();
 }
 
@@ -139,6 +135,16 @@ std::string task_of(const std::vector<Process>& all, Server server) {
 }
 
 }  // namespace
+
+DiskWaits disk_waits_of(const fs::path& process) {
+  DiskWaits waits;
+  for (const auto& thread : numbered_entries(process / "task")) {
+    const std::string status = content(thread / "status");
+    if (!has(status, "\nState:\tD")) continue;
+    waits[thread.filename()] = number_after(status, "\nvoluntary_ctxt_switches:\t").value_or(0);
+  }
+  return waits;
+}
 
 std::optional<LongWork> find_long_work(const WorkSources& sources, Server server) {
   const auto all = processes(sources);

@@ -12,14 +12,20 @@
 
 namespace plan::watch {
 
+// By thread that waits for a disk: how often it has waited
+using DiskWaits = std::map<std::string, std::int64_t>;
+
+// `process`: its directory in /proc
+[[nodiscard]] DiskWaits disk_waits_of(const std::filesystem::path& process);
+
 struct LongWork {
   std::string task;  // "recovery", "start", "transfer", "shutdown", "donation" or "upgrade"
   int pid = 0;       // of the server
   std::int64_t cpu_ms = 0;
   std::int64_t read_bytes = 0;
   std::int64_t written_bytes = 0;
-  std::map<std::string, std::int64_t> disk_waits = {};  // by thread that waits for a disk: how often it has waited
-  std::optional<std::int64_t> pages_left = {};          // in the last batch of a recovery, by InnoDB's log
+  DiskWaits disk_waits = {};
+  std::optional<std::int64_t> pages_left = {};  // in the last batch of a recovery, by InnoDB's log
 };
 
 struct WorkSources {

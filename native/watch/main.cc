@@ -32,6 +32,7 @@ constexpr std::string_view kUsage =
     "  --handover-timeout SECONDS      how long a handover may keep new clients waiting (default: 3)\n"
     "  --available-when-donor          200 also while the member is a donor, or desynced\n"
     "  --unavailable-when-read-only    503 while the server is read-only\n"
+    "  --reserve-writer                be the writer only while no other member can\n"
     "  --probe PID                     check once whether this server serves a client: prints served, refused or unknown\n"
     "  --cards DIRECTORY               where agent runs write the watcher's settings (default: /var/lib/galera-watch)\n"
     "  --version                       print the version and exit\n"
@@ -100,6 +101,8 @@ int main(int argc, char** argv) {
       options.rules.when_donor = true;
     } else if (word == "--unavailable-when-read-only") {
       options.rules.when_read_only = false;
+    } else if (word == "--reserve-writer") {
+      options.rules.reserve_writer = true;
     } else if (word == "--probe" && has_value) {
       probed = read_positive<int>(words[++i]);
       if (!probed) return wrong_use("'" + std::string(words[i]) + "' is not a process ID");

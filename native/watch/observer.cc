@@ -10,7 +10,9 @@
 #include "watch/account_meter.h"
 #include "watch/component_recorder.h"
 #include "watch/database.h"
+#include "watch/disk_meter.h"
 #include "watch/disk_space.h"
+#include "watch/fault_history.h"
 #include "watch/gcache_meter.h"
 #include "watch/log.h"
 #include "watch/prober.h"
@@ -70,6 +72,8 @@ struct Observer::State {
   AgentState last_agent = AgentState::idle;
   Topic login = {};
   StartCounter starts = {};
+  DiskMeter disk_meter = {};
+  FaultHistory history;
 
   Status connect();
   Result<Unit> look_at_unit();
@@ -84,7 +88,7 @@ Observer::Observer(const Card& card, std::string released, std::string component
                        .recorder = ComponentRecorder(std::move(components)),
                        .status_files = StatusFiles(std::move(status)),
                        .prober = probe.empty() ? nullptr : std::make_unique<Prober>(probe),
-                       .database = Database(probe)}) {}
+                       .database = Database(probe), .history = FaultHistory(probe)}) {}
 Observer::~Observer() = default;
 
 Status Observer::State::connect() {
@@ -166,6 +170,10 @@ Seen Observer::State::seen_with(Server server, Answer answer, const std::string&
     seen.answer.no_accounts = has_started_without_accounts(last.main_pid);
   }
   seen.full_disk = first_full(seen.answer.directories);
+  seen.low_disk = first_low(seen.answer.directories);
+  const auto disk_waits = [this] { return disk_waits_of("/proc/" + std::to_string(last.main_pid)); };
+  seen.slow_disk = disk_meter.is_slow(server == Server::running ? seen.answer : Answer{}, disk_waits, Clock::now());
+  seen.history = history.observe(server, seen.answer, Clock::now());
   seen.components = recorder.records();
   seen.last_run = last_run(agent);
   seen.work = status_files.read();

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -94,6 +95,7 @@ struct Answer {
   std::optional<std::int64_t> weight = {};          // the provider's option pc.weight
   std::optional<std::string> node = {};             // wsrep_gcomm_uuid
   bool no_accounts = false;                         // Acl_users is 0, as also with skip_grant_tables
+  std::string node_name = {};                       // wsrep_node_name
 
   bool operator==(const Answer&) const = default;
 };
@@ -175,6 +177,31 @@ struct FailedStarts {
   bool operator==(const FailedStarts&) const = default;
 };
 
+struct History {
+  int crashes = 0;                    // in the last hour
+  bool stays_full = false;            // it has been at max_connections for a while
+  bool replication_was_off = false;   // since the last comparison
+
+  bool operator==(const History&) const = default;
+};
+
+// By code: whether a fault applies, where the cluster's plan knows that better than the member
+using Verdicts = std::map<std::string, bool>;
+
+struct DutyLimit {
+  std::string level;   // "last" or "no"
+  std::string code;    // of the fault
+
+  bool operator==(const DutyLimit&) const = default;
+};
+
+struct DutyReport {
+  std::set<std::string> codes = {};               // of all rows of the table that apply
+  std::map<std::string, DutyLimit> limits = {};   // by duty
+
+  bool operator==(const DutyReport&) const = default;
+};
+
 struct Seen {
   Server server = Server::down;
   Answer answer;
@@ -194,6 +221,11 @@ struct Seen {
   WriterReport writer = {};
   int pid = 0;                                 // of the server that has answered
   FailedStarts failed_starts = {};
+  std::optional<std::string> low_disk = {};
+  bool slow_disk = false;
+  History history = {};
+  Verdicts verdicts = {};
+  DutyReport duties = {};
 
   bool operator==(const Seen&) const = default;
 };

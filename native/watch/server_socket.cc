@@ -4,6 +4,8 @@
 #include <fstream>
 #include <sstream>
 
+#include <sys/syscall.h>
+
 namespace plan::watch {
 namespace {
 
@@ -46,6 +48,20 @@ std::optional<std::string> server_socket(int pid) {
     if (!gone) return (directory / path).string();
   }
   return std::nullopt;
+}
+
+std::error_code copy_sockets(int pid, const std::function<void(Descriptor)>& use) {
+  const auto failure = [] { return std::error_code(errno == ESRCH || errno == EBADF ? 0 : errno, std::generic_category()); };
+  const auto sockets = sockets_of(pid);
+  if (sockets.empty()) return {};
+  const Descriptor process(static_cast<int>(::syscall(SYS_pidfd_open, pid, 0)));
+  if (!process.valid()) return failure();
+  for (const auto& [inode, number] : sockets) {
+    Descriptor socket(static_cast<int>(::syscall(SYS_pidfd_getfd, process.get(), number, 0)));
+    if (socket.valid()) use(std::move(socket));
+    else if (const auto error = failure()) return error;
+  }
+  return {};
 }
 
 }  // namespace plan::watch

@@ -17,7 +17,7 @@
 #include "watch/board.h"
 #include "watch/check_log.h"
 #include "watch/descriptor.h"
-#include "watch/elector.h"
+#include "watch/writer/elector.h"
 #include "watch/health_server.h"
 #include "watch/log.h"
 
@@ -67,10 +67,12 @@ class Service {
   void open_health();
   [[nodiscard]] WatcherSettings watcher_settings() const;
   [[nodiscard]] Availability available(const std::vector<std::optional<Seen>>& seen) const;
+  [[nodiscard]] Assessment duties_of(const Seen& seen) const;
   [[nodiscard]] bool is_disabled() const;
   [[nodiscard]] std::string drained_invocation() const;
   [[nodiscard]] Elector::Member candidate(const std::vector<std::optional<Seen>>& seen) const;
   Availability answer_check(const HealthServer::Request& request);
+  Availability answer_path(const HealthServer::Request& request, const Availability& general, Elector::Member member);
   void tell_systemd() const;
 
   const Options& options_;
@@ -127,6 +129,7 @@ void Service::open_health() {
 // The orchestrator gets the very answer that load balancers get.
 WatcherSettings Service::watcher_settings() const {
   WatcherSettings settings = options_.watcher;
+  settings.duties = [this](const Seen& seen) { return duties_of(seen).report; };
   if (options_.health_port) {
     settings.health_port = [this](const Seen& seen) { return port_closed_ ? "closed" : available({seen}).cause; };
     settings.writer = [this](const Seen& seen) { return elector_.report(candidate({seen}).fitness); };
@@ -150,8 +153,11 @@ std::string Service::drained_invocation() const {
 }
 
 Availability Service::available(const std::vector<std::optional<Seen>>& seen) const {
-  if (is_disabled()) return {false, "This node is manually disabled.", "disabled"};
-  return availability(seen, options_.rules, drained_invocation());
+  return availability(seen, options_.rules, drained_invocation(), is_disabled());
+}
+
+Assessment Service::duties_of(const Seen& seen) const {
+  return assess(seen, {options_.rules, options_.health_port && is_disabled(), is_drained(seen, drained_invocation())});
 }
 
 // A node has one database server. Its other members are arbitrators.
@@ -159,25 +165,34 @@ Elector::Member Service::candidate(const std::vector<std::optional<Seen>>& seen)
   for (const auto& one : seen) {
     if (!one) return {one, Fitness::unknown};
     if (one->answer.sql == Sql::none) continue;
-    const bool drained = !one->invocation.empty() && one->invocation == drained_invocation();
-    return {one, writer_fitness(*one, options_.rules, drained || is_disabled())};
+    const Assessment duties = duties_of(*one);
+    return {one, duties.writer, duties.readers};
   }
   return {std::nullopt, seen.empty() ? Fitness::unknown : Fitness::unfit};   // its card may just be replaced
 }
 
-// One load balancer may check several paths. The log has the general answer for each, which is what a drain changes.
 Availability Service::answer_check(const HealthServer::Request& request) {
   const auto seen = board_.seen(kStuck);
-  if (request.path == Elector::kMembersPath) return elector_.answer_member(candidate(seen).fitness);
+  Elector::Member member = candidate(seen);
+  std::string duties = member.seen ? duty_header(*member.seen) : "";
+  Availability answer = answer_path(request, available(seen), std::move(member));
+  answer.duties = std::move(duties);
+  return answer;
+}
+
+// One load balancer may check several paths. The log has the general answer for each, which is what a drain changes.
+Availability Service::answer_path(const HealthServer::Request& request, const Availability& general, Elector::Member member) {
+  if (request.path == Elector::kMembersPath) return elector_.answer_member(member.fitness);
   if (request.path == Elector::kNamePath) return elector_.answer_name();
-  Availability general = available(seen);
   checks_.record(request.peer, general.available, CheckLog::Clock::now());
   if (request.path == Elector::kPath) {
-    elector_.record_check(request.peer, parse_proxy_check(request.query));
-    return elector_.answer_load_balancer(candidate(seen), general);
+    const auto proxy = parse_proxy_check(request.query);
+    elector_.record_check(request.peer, proxy);
+    if (proxy && !proxy->knows_last && member.readers == Readers::last) member.readers = Readers::open;
+    return elector_.answer_load_balancer(member, general);
   }
   // A late request may be for /writer, whose check accepts "node is synced" from members of 0.3.0.
-  if (!request.complete && general.available && elector_.is_active()) general.text = "No request came. This member is synced.";
+  if (!request.complete && general.available && elector_.is_active()) return {true, "No request came. This member is synced."};
   return general;
 }
 

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "base/result.h"
-#include "watch/availability.h"
+#include "watch/duties/availability.h"
 #include "watch/watcher.h"
 
 namespace plan::watch {

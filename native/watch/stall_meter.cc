@@ -4,13 +4,17 @@
 
 namespace plan::watch {
 
+// A desynced member may queue write sets without holding anybody up.
+bool has_waiting_writes(const Answer& answer) {
+  const Counters& counters = answer.counters;
+  return counters.waiting_sessions > 0 || counters.send_queue > 0 ||
+         (counters.recv_queue > 0 && answer.local_state == "Synced");
+}
+
 bool StallMeter::is_stalled(const Answer& answer, Time now) {
   if (answer.cluster_status != "Primary") return false;
   if (std::exchange(seqno_, answer.seqno) != answer.seqno || now > last_wait_ + kMaxGap) first_wait_.reset();
-  const Counters& counters = answer.counters;
-  // A desynced member may queue write sets without holding anybody up.
-  if (counters.waiting_sessions > 0 || counters.send_queue > 0 ||
-      (counters.recv_queue > 0 && answer.local_state == "Synced")) {
+  if (has_waiting_writes(answer)) {
     first_wait_ = first_wait_.value_or(now);
     last_wait_ = now;
   }

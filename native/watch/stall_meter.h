@@ -9,6 +9,8 @@
 
 namespace plan::watch {
 
+[[nodiscard]] bool has_waiting_writes(const Answer& answer);
+
 class StallMeter {
  public:
   using Time = std::chrono::steady_clock::time_point;

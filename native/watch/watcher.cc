@@ -50,7 +50,7 @@ struct Watcher::State {
   State(Card given, const std::string& name, const WatcherSettings& settings)
       : card(std::move(given)), runs_file(settings.runs + "/" + name + ".runs"), agent_runs(settings.agent_runs),
         status_file(settings.runs + "/" + name + ".status"), health_port(settings.health_port), writer(settings.writer),
-        observer(card, settings.released, settings.components, settings.status, settings.probe),
+        duties(settings.duties), observer(card, settings.released, settings.components, settings.status, settings.probe),
         pacing(card.agent.interval, chance()), conditions(settings.unreachable),
         teller(card, [this] { alarm.ring(); }) {}
 
@@ -60,6 +60,7 @@ struct Watcher::State {
   const std::string status_file;
   const std::function<std::string(const Seen&)> health_port;
   const std::function<WriterReport(const Seen&)> writer;
+  const std::function<DutyReport(const Seen&)> duties;
   const Alarm alarm;
   const Clock::time_point created = Clock::now();
   std::atomic<bool> stopping = false;
@@ -140,6 +141,8 @@ void Watcher::State::look() {
   auto found = observer.look();
   if (found) {
     found->agent_runs = agent_runs;
+    if (const auto last = teller.told()) found->verdicts = last->reply.verdicts;
+    if (duties) found->duties = duties(*found);
     if (health_port) found->health_port = health_port(*found);
     if (writer) found->writer = writer(*found);
     publish(*found);

@@ -25,6 +25,7 @@ struct WatcherSettings {
   std::string probe = {};                                     // the directory of the client probe; empty: no probes
   std::function<std::string(const Seen&)> health_port = {};   // how that answers for a member in this state
   std::function<WriterReport(const Seen&)> writer = {};
+  std::function<DutyReport(const Seen&)> duties = {};
 };
 
 class Watcher {

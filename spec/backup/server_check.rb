@@ -163,8 +163,8 @@ RSpec.describe 'backups of a real server' do
 
   it 'makes no backup of a member that has lost its accounts, and does not verify one' do
     @galera.sql('USE mysql; RENAME TABLE global_priv TO saved_priv; CREATE TABLE global_priv LIKE saved_priv')
-    expect { requested('first') }.to raise_error(backup::Ineligible, /has lost its accounts/)
-    allow_any_instance_of(backup::Eligibility).to receive(:check_accounts) # they are lost after the check
+    expect { requested('first') }.to raise_error(backup::Ineligible, /not fit for a backup: accounts_lost/)
+    allow_any_instance_of(backup::Eligibility).to receive(:check_duty) # they are lost after the check
     expect { requested('second') }.to raise_error(backup::Damaged, /the accounts are missing/)
   ensure
     @galera.sql('USE mysql; DROP TABLE global_priv; RENAME TABLE saved_priv TO global_priv')

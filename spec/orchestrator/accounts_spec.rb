@@ -17,8 +17,7 @@ RSpec.describe 'accounts and replicas in the status' do
   end
 
   def rebuild(number, from: nil)
-    value = { member: cluster.name(number), from: from && cluster.name(from) }
-    @daemon.post("#{ReusableDaemon::CLUSTER}/inputs/rebuild_requests", { value: value, dry_run: true }).body
+    cluster.members.preview('rebuild_requests', member: cluster.name(number), from: from && cluster.name(from)).body
   end
 
   it 'compares only checksums that held at the same seqno' do
@@ -38,7 +37,7 @@ RSpec.describe 'accounts and replicas in the status' do
   end
 
   it 'rebuilds no member from one that has lost its accounts' do
-    cluster.see([1, 3], accounts_lost: true)
+    cluster.replay('accounts_lost', on: [1, 3])
     expect([rebuild(1), rebuild(1, from: 3), rebuild(2)]).to all(include('must not be the donor'))
     expect(rebuild(1, from: 2)).to include('gets all data from')
   end

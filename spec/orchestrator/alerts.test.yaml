@@ -386,3 +386,13 @@ tests:
       - expr: count(ALERTS{alertstate="firing", cluster!=""}) by (alertname, cluster)
         eval_time: 11m30s
         exp_samples: [{labels: '{alertname="GaleraCheckRecurring", cluster="often"}', value: 1}]
+
+  - name: a machine that drops out every ten minutes; not one that has restarted twice
+    interval: 1m
+    input_series:
+      - {series: 'plan_orchestrator_member_serving{cluster="often", member="a"}', values: '1x8 0 1x8 0 1x8 0 1x8 0 1x8 0 1x8'}
+      - {series: 'plan_orchestrator_member_serving{cluster="twice", member="a"}', values: '1x8 0 1x8 0 1x40'}
+    promql_expr_test:
+      - expr: count(ALERTS{alertstate="firing", cluster!=""}) by (alertname, cluster)
+        eval_time: 55m
+        exp_samples: [{labels: '{alertname="GaleraMemberFlapping", cluster="often"}', value: 1}]

@@ -28,16 +28,20 @@ RSpec.describe 'the table of checks' do
     it "fires #{alert} for #{code}" do
       cluster = CheckCases.stage(@daemon, code)
       expect(cluster.entries).to include(include('code' => code, 'severity' => severity.downcase))
+      of_members = cluster.entries.select { |one| one['member'] }.map { |one| one['code'] }
+      expect(of_members - RecordedReports::TABLE.keys - CheckCases::WITHOUT_LIMITS).to eq([])
       alerts = cluster.alerts
       expect(alerts).to include(include('alertname' => alert, 'severity' => severity.downcase))
       expect(alerts.any? { |labels| labels['code'] == code }).to eq(generic)
-      expect(alerts).to all(include('severity' => 'warning')) if severity == 'Warning'
+      # A real member that is behind stalls the writes.
+      expect(alerts).to all(include('severity' => 'warning')) if severity == 'Warning' && code != 'member_behind'
     end
 
     next unless acceptable.include?(code) && (!generic || %w[member_behind no_watcher no_writer].include?(code))
 
     it "fires nothing if the site has accepted #{code}" do
-      cluster = CheckCases.stage(@daemon, code, accepted_checks: [{ code: code }])
+      codes = [code, *{ 'member_behind' => 'writes_stalled', 'no_writer' => 'client_port_unreachable' }[code]]
+      cluster = CheckCases.stage(@daemon, code, accepted_checks: codes.map { |one| { code: one } })
       expect(cluster.members.overview).to include('health' => 'healthy', 'accepted' => include(include('code' => code)))
       expect(cluster.alerts).to eq([])
     end
@@ -46,7 +50,7 @@ RSpec.describe 'the table of checks' do
   it 'accepts a code for one member, and still shows its next problem' do
     cluster = StagedCluster.new(@daemon, accepted_checks: [{ code: 'queries_rejected', member: db3 }])
     cluster.see([2, 3], rejects_queries: true, writes_stalled: true)
-    expect(cluster.entries.map { |one| one['code'] }).to eq(%w[queries_rejected writes_stalled])
+    expect(cluster.entries.map { |one| one['code'] }).to eq(%w[queries_rejected writes_stalled writes_stalled])
   end
 
   it 'accepts a code for one table, but not for those that a member had no room to name' do

@@ -27,7 +27,7 @@ RSpec.describe 'the gcache before planned work' do
   end
 
   def preview(input, value)
-    answer = @daemon.post("#{ReusableDaemon::CLUSTER}/inputs/#{input}_requests", { value: value, dry_run: true })
+    answer = members.preview("#{input}_requests", value)
     @daemon.parse(answer).fetch('answers').grep(/gcache/)
   end
 

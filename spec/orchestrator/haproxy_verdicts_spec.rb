@@ -48,6 +48,14 @@ RSpec.describe 'The configuration of galera::haproxy' do
     UNIXSocket.new("#{directory}/#{port}").then { |socket| [socket, Timeout.timeout(30) { socket.gets.chomp }] }
   end
 
+  def reader_verdicts
+    members.map do |member|
+      UNIXSocket.open("#{directory}/verdicts.sock") do |socket|
+        (socket << "GET /reader/#{member.name} HTTP/1.0\r\n\r\n").gets.split[1]
+      end
+    end
+  end
+
   def silence_all(state = nil)
     members.each { |member| member.state = state }
   end
@@ -69,6 +77,15 @@ RSpec.describe 'The configuration of galera::haproxy' do
     db1.state = db2.state = 'standby/keep'
     await { connect('reads').last == 'db3' }
     expect(readers.map { |socket, _| socket.wait_readable(0) }).to all(be_nil)
+  end
+
+  it 'sends readers to a last choice only if not even the writer is better' do
+    db1.state = db2.state = 'standby/last/keep'
+    start_proxy
+    await { reader_verdicts == %w[404 404 200] }
+    db3.state = 'writer/last/keep'
+    await { reader_verdicts == %w[200 200 200] }
+    expect(connect.last).to eq('db3')
   end
 
   [nil, 'unknown'].each do |state|

@@ -76,6 +76,7 @@ RSpec.describe "a cluster's keys in the real daemon, with fake members" do
     cluster.member(1).synced(seqno: 42, cluster_size: 2)
     cluster.members.request('exclusions', cluster.name(3))
     expect(confirm(1)).to eq(own)
+    expect(cluster.members.preview('gone_machines', cluster.name(3)).body).to include('all members restart in turn')
     cluster.members.request('gone_machines', cluster.name(3))
     expect([keys, confirm(1)]).to match([own, include('next')])
   end

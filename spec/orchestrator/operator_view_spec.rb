@@ -80,7 +80,7 @@ RSpec.describe 'what an operator reads' do
 
     it 'has the worst severity in the first line, and one entry for all members' do
       text = PuppetX::Galera::ClusterStatus.table(galera(:status), terminal: true)
-      expect(text).to start_with('[critical] cluster_1: ')
+      expect(text).to start_with('[critical] cluster_1: degraded')
       expect(text.scan(/^  \[(\w+)/).flatten).to eq(%w[critical critical warning])
       expect(text).to include("#{db1}, #{db2}, #{db3}: each has a certificate for clients that has expired")
     end

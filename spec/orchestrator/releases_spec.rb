@@ -14,7 +14,7 @@ RSpec.describe 'members with different releases in the status and in previews' d
   end
 
   def warns?(input, value)
-    answer = @daemon.post("#{ReusableDaemon::CLUSTER}/inputs/#{input}_requests", { value: value, dry_run: true })
+    answer = cluster.members.preview("#{input}_requests", value)
     raise answer.body unless answer.code == '200'
 
     answer.body.include?('may need an upgrade to join again')

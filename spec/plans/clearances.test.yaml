@@ -126,7 +126,7 @@ tests:
         db1: &reads { Galera_observe: { data: { <<: *running, read_only: true } } }
         db2: *reads
     - send: { maintenance_requests: { member: db3, reason: disks } }
-      refused: "no member would take writes: read_only is set on db1, db2"
+      refused: "no member would take writes: read_only on db1, db2"
     - send: { restart_requests: { task: restart } }
       refused: without db3 no member would take writes
     - send: { maintenance_requests: { member: db3, reason: disks, allow_read_only: true } }

@@ -17,6 +17,8 @@ class FakeMember < ScriptedMember
   attr_accessor :election, :details
   # By task, the status with which a job ends
   attr_accessor :job_outcomes
+  # Of the last reply to its watcher
+  attr_reader :verdicts
 
   # +work+: gets [certname, task] for each order that it has done.
   def initialize(daemon, certname, work)
@@ -29,7 +31,7 @@ class FakeMember < ScriptedMember
   def join(**parameters)
     published = { cluster: ReusableDaemon::TITLE, host: @certname, address: "192.0.2.#{@certname[/\d+/]}",
                   desired_role: 'any', ip_versions: 'ipv4', drain_timeout: 30, supports_pause: true,
-                  replace_without_copy: false, supports_keys: true }
+                  replace_without_copy: false, supports_keys: true, supports_duties: true }
     exchange(kind: 'join', name: '', value: published.merge(parameters).compact)
   end
 
@@ -44,7 +46,7 @@ class FakeMember < ScriptedMember
     body = { protocol: 1, cluster: ReusableDaemon::TITLE, known: '', wait_ms: 0, seen: seen.merge(election.to_h),
              details: details.to_h,
              work: status_files.to_h, gauges: gauges }.compact
-    asked = @daemon.parse(@daemon.post(target, body, @certname))['run']
+    asked, @verdicts = @daemon.parse(@daemon.post(target, body, @certname)).values_at('run', 'verdicts')
     run_agent if asked && !sighting && agent == 'idle' && server != 'failed'
   end
 

@@ -61,6 +61,11 @@ class FakeMembers
     @daemon.parse(@daemon.post("#{ReusableDaemon::CLUSTER}/inputs/#{input}", { value: value }))
   end
 
+  # The response to a dry run
+  def preview(input, value)
+    @daemon.post("#{ReusableDaemon::CLUSTER}/inputs/#{input}", { value: value, dry_run: true })
+  end
+
   # Yields the overview at each change until the block returns true.
   def await
     Timeout.timeout(60) do

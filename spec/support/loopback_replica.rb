@@ -16,8 +16,9 @@ class LoopbackReplica
     #!/bin/sh
     server='/usr/sbin/mariadbd --defaults-file=/etc/replica.cnf'
     runs() { grep -qs replica.cnf "/proc/$(cat /run/replica.pid 2>/dev/null)/cmdline"; }
-    case $* in
-      show*replica.service) echo "ExecStart={ argv[]=$server ; ignore_errors=no }" ;;
+    words=$*
+    case ${words%.service} in
+      show*replica) echo "ExecStart={ argv[]=$server ; ignore_errors=no }" ;;
       'stop replica') ! runs || kill "$(cat /run/replica.pid)"; flock /run/replica.lock true ;;
       'kill replica') ! runs || kill -9 "$(cat /run/replica.pid)"; flock /run/replica.lock true ;;
       'enable replica') ;;

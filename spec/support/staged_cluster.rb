@@ -3,6 +3,7 @@
 require 'open3'
 require_relative 'backup_files'
 require_relative 'fake_members'
+require_relative 'recorded_reports'
 
 # FakeMembers whose watchers report only what a spec dictates, and whose agents do not run.
 class StagedCluster
@@ -33,6 +34,22 @@ class StagedCluster
       one.gauges = gauges
       one.status_files = work
       one.step
+    end
+  end
+
+  # What real watchers have sent with this fault. +on+ gives one member's report to others.
+  def replay(code, series: '10.11', on: nil)
+    RecordedReports.read(series, code).each do |report|
+      see(on || report[:member][/\d/].to_i, **report.slice(:details, :gauges, :work), **report[:seen])
+    end
+  end
+
+  # As their agent runs would, with what their watchers see
+  def announce_duties(numbers)
+    Array(numbers).map { |number| member(number) }.each do |one|
+      duties = one.details.fetch(:duties)
+      one.announce({ duties: duties.any? && duties, read_only: one.sighting[:read_only],
+                     refuses_clients: one.sighting[:client] == 'refused' }.select { |_, value| value })
     end
   end
 

@@ -12,7 +12,7 @@ module FullSuite
               'backup/bucket_pause' => 'tools/test-backup bucket_pause --tag ~long' }.freeze
   OTHERS = [
     './run-tests sanitizers', './run-tests searches', 'ctest --preset release --no-tests=error --label-regex full',
-    'tools/test-standby', 'tools/test-backup upstream debian13',
+    'tools/test-standby', 'tools/record-reports --dry-run', 'tools/test-backup upstream debian13',
     *%w[bucket bucket_replica bucket_runs].map { |part| "tools/test-backup #{part} current-rclone" },
     *%w[puppet7 openvox8 openvox9 ruby2.7].map { |puppet| "tools/test-on #{puppet}" },
     'lab/outages --known --seed 1', 'lab/outages --pairs --seed 1 --count 13', 'lab/outages --seed 1 --count 5'
@@ -24,9 +24,9 @@ module FullSuite
   MINUTES = {
     /sanitized_searches/ => 90,
     /sanitizers|--pairs|tag long|pause current/ => 30,
-    /outages --|upstream|test-on|ctest|slow-recovery-and/ => 15,
-    /searches|-fails-\w+\z|second-site|one-of-each|restore-po|bucket_pause|differential|replica_cuts/ => 10,
-    /\Atools|upgrade|how-to|standby|keys-|site-[lrm]|-from-0|manifest-of|-outages|cluster-life/ => 5,
+    /outages --|record-reports|test-on|slow-recovery-and/ => 15,
+    /searches|upstream|ctest|-fails-\w+\z|second-site|one-of-each|restore-po|bucket_pause|differential|replica_cuts/ => 10,
+    /\Atools|unfit-member|faults-and|turns-with|zones|upgrade|how-to|standby|keys-|site-[lrm]|-from-0|manifest-of|-outages|cluster-life/ => 5,
     // => 2
   }.freeze
 

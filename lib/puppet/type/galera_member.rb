@@ -109,7 +109,7 @@ Puppet::Type.newtype(:galera_member) do
 
   newparam(:restart, boolean: true, parent: Puppet::Parameter::Boolean) do
     desc 'Whether to restart a running server once, so that changed settings take effect; only while its component
-      has `members` members.'
+      has `members` members. With `peers`, one that is full, desynced or not replicating restarts if a peer answers.'
     defaultto false
   end
 

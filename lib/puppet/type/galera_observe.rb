@@ -59,6 +59,8 @@ Puppet::Type.newtype(:galera_observe) do
     | `read_only`, `weight` | `read_only` and `pc.weight` of a Primary server; else undef |
     | `sst_method` | its `wsrep_sst_method`; else undef |
     | `accounts_lost` | whether even `root` is missing from its table of accounts |
+    | `duties` | by `Galera::Duty`, each `Galera::Duty_limit` that the watcher reports; undef without a watcher |
+    | `writer` | whether the watcher reports this member as the writer |
     | `client_refusal` | why a Synced server that has served an ordinary client before is not seen to serve one now |
     | `client_unknown` | whether that is only because the probe has no result |
     | `events` | the scheduled events that a Primary server runs; undef if its scheduler is off |

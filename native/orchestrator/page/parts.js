@@ -132,9 +132,34 @@ export function plannedWork(cluster) {
  */
 function entries(list, cluster) {
   const worst = [...list].sort((a, b) => urgency(a.severity) - urgency(b.severity) || rank(a.health) - rank(b.health));
-  return worst.map((one) => element('li', { 'data-key': JSON.stringify([one.member, one.text]), class: 'signed' },
-    sign(isCritical(one) ? 'critical' : one.health), element('div', {}, ...about(one.member), foreign(one.text), ...(one.detail ? ['; ', foreign(one.detail)] : []), ' ',
-      past(one.since_ms, 'for'), label(one), nextStep(one.next), consequences(one, worst, cluster))));
+  const groups = equalOnes(worst), shown = groups.map(([, [one]]) => one);
+  return groups.map(([, same]) => {
+    const [one] = same;
+    return element('li', { 'data-key': JSON.stringify([one.member, one.text]), class: 'signed' },
+      sign(isCritical(one) ? 'critical' : one.health), element('div', {}, ...subject(same), foreign(one.text), ...(one.detail ? ['; ', foreign(one.detail)] : []), ' ',
+        same.length > 1 ? null : past(one.since_ms, 'for'), label(one), nextStep(one.next), consequences(one, shown, cluster)));
+  });
+}
+
+/**
+ * Groups the entries that differ only in their member.
+ * @template {import('./feed.js').Notice & {detail?: string | null}} T
+ * @param {T[]} list
+ */
+function equalOnes(list) {
+  /** @type {Map<string, T[]>} */
+  const groups = new Map();
+  for (const one of list) {
+    const key = JSON.stringify([one.code, one.text, one.detail, one.next]);
+    groups.set(key, [...groups.get(key) ?? [], one]);
+  }
+  return [...groups];
+}
+
+/** @param {import('./feed.js').Notice[]} same */
+function subject(same) {
+  const who = same.flatMap((one) => one.member ?? []).sort();
+  return who.length > 1 ? [...about(`${who.join(', ')}:`), 'each '] : about(same[0].member);
 }
 
 /** @param {import('./feed.js').Check} entry */
@@ -163,23 +188,13 @@ export function notices(cluster) {
   return noticeItems(cluster.notices.filter((one) => !isCritical(one)));
 }
 
-/**
- * Equal ones of several members are one item.
- * @param {import('./feed.js').Notice[]} list
- */
+/** @param {import('./feed.js').Notice[]} list */
 function noticeItems(list) {
-  /** @type {Map<string, import('./feed.js').Notice[]>} */
-  const groups = new Map();
-  for (const one of [...list].sort((a, b) => urgency(a.severity) - urgency(b.severity))) {
-    const key = JSON.stringify([one.code, one.text, one.next]);
-    groups.set(key, [...groups.get(key) ?? [], one]);
-  }
-  return [...groups].map(([key, same]) => {
-    const [one] = same, who = same.flatMap((other) => other.member ?? []).sort();
+  return equalOnes([...list].sort((a, b) => urgency(a.severity) - urgency(b.severity))).map(([key, same]) => {
+    const [one] = same;
     const severity = SEVERITIES.find((name) => name === one.severity);
-    const subject = who.length > 1 ? [...about(`${who.join(', ')}:`), 'each '] : about(one.member);
     return element('li', { 'data-key': key, class: severity ? 'signed' : '' }, severity ? sign(severity) : null,
-      element('div', {}, ...subject, foreign(one.text), label(one), nextStep(one.next)));
+      element('div', {}, ...subject(same), foreign(one.text), label(one), nextStep(one.next)));
   });
 }
 

@@ -223,6 +223,43 @@ boost::json::array problems(const boost::json::value& answer, const Known& known
 }
 
 // Plans read no clock. A notice of something that may become overdue has `from_ms`, and is left out before that time.
+bool is_due(const boost::json::object& notice, Instant now) {
+  const auto* from = notice.if_contains("from_ms");
+  return from == nullptr || !from->is_int64() || from->get_int64() <= milliseconds(now);
+}
+
+// One that also has a `health` becomes a lasting problem then.
+void promote_due_notices(boost::json::object& answer, Instant now) {
+  auto* given = answer.if_contains("notices");
+  if (given == nullptr) return;
+  boost::json::array rest;
+  for (auto& notice : given->as_array()) {
+    auto& one = notice.as_object();
+    if (!one.contains("from_ms") || !has_health(one) || !is_due(one, now)) {
+      rest.push_back(one);
+      continue;
+    }
+    const boost::json::value since = one.at("from_ms");
+    one.erase("from_ms");
+    one["since_ms"] = since;
+    one["persistent"] = true;
+    answer.at("health") = std::string(worse(answer.at("health").as_string(), one.at("health").as_string()));
+    answer.at("problems").as_array().push_back(one);
+  }
+  *given = std::move(rest);
+}
+
+// What the plan has for this member's watcher
+boost::json::object verdicts_for(const ConversationKey& key, const boost::json::value& answer) {
+  if (!answer.is_object()) return {};
+  for (const auto& one : answer.at("members").as_array()) {
+    const auto& named = one.at("member");
+    if (named.at("certname").as_string() != key.certname || named.at("resource").as_string() != key.resource) continue;
+    if (const auto* found = one.as_object().if_contains("verdicts"); found != nullptr && found->is_object()) return found->get_object();
+  }
+  return {};
+}
+
 boost::json::array notices(const boost::json::value& answer, std::string_view name, Instant now) {
   const auto* given = answer.as_object().if_contains(name);
   boost::json::array list;
@@ -230,8 +267,7 @@ boost::json::array notices(const boost::json::value& answer, std::string_view na
   for (const auto& notice : given->get_array()) {
     if (!is_notice(notice)) continue;
     boost::json::object one = notice.as_object();
-    const auto* from = one.if_contains("from_ms");
-    if (from != nullptr && from->is_int64() && from->get_int64() > milliseconds(now)) continue;
+    if (!is_due(one, now)) continue;
     one.erase("from_ms");
     if (one["member"].is_object()) one["member"] = notice.at("member").at("certname");
     one.emplace("next", nullptr);
@@ -313,6 +349,7 @@ std::optional<boost::json::value> Service::call(const Watched& watched, bool ove
   if (process != state_->processes.end() && process->second.engine && process->second.view.answer.is_object()) {
     const Told last{boost::json::object{{"health", process->second.view.answer.at("health")}}, true};
     reply["health"] = State::health_of(process->second, last, "");
+    if (auto verdicts = verdicts_for(watched.key, process->second.view.answer); !verdicts.empty()) reply["verdicts"] = std::move(verdicts);
   }
   return reply;
 }
@@ -356,7 +393,10 @@ Told Service::State::ask_overview(const Process& process, Instant now, std::chro
   std::string problem;
   if (answer) {
     boost::json::value told = values::to_json(*answer);
-    if (is_overview(told)) return {std::move(told), true};
+    if (is_overview(told)) {
+      promote_due_notices(told.as_object(), now);
+      return {std::move(told), true};
+    }
     // Another plan may have a function of that name for itself.
     if (!told.is_object() || !told.get_object().contains("members")) return {std::move(nothing)};
     problem = "the result of its function 'overview' lacks a field or has an invalid health";
@@ -400,7 +440,8 @@ bool Service::State::review(Process& process, Instant now, Reviewed& result) {
     Conversation& conversation = conversations.at(member->row().key);
     const auto found = reasons.find({member->row().key.certname, member->row().key.resource});
     const std::string reason = found == reasons.end() ? "" : found->second;
-    if (reason == conversation.call.reason) continue;
+    const bool same_verdicts = verdicts_for(member->row().key, answer) == verdicts_for(member->row().key, process.view.answer);
+    if (reason == conversation.call.reason && same_verdicts) continue;
     conversation.call = {reason, conversation.call.number + 1};
     result.called.push_back(member->row().key);
   }

@@ -1,4 +1,4 @@
-plan_apart(health_server_test.cc stall_meter_test.cc long_work_test.cc)
+plan_apart(health_server_test.cc stall_meter_test.cc long_work_test.cc disk_meter_test.cc duties_test.cc fault_history_test.cc)
 
 if(TARGET plan_watch)
   # In parts, which wait most of the time.
@@ -8,6 +8,6 @@ if(TARGET plan_watch)
             health_server_test.cc log_test.cc pacing_test.cc puppet_agent_test.cc server_state_test.cc server_socket_test.cc
             run_conditions_test.cc status_files_test.cc systemd_test.cc teller_test.cc watcher_test.cc client_probe_test.cc stall_meter_test.cc
             long_work_test.cc election_test.cc binlog_filters_test.cc client_sockets_test.cc proxies_test.cc
-            start_counter_test.cc account_meter_test.cc keepalive_test.cc
+            start_counter_test.cc account_meter_test.cc keepalive_test.cc disk_meter_test.cc duties_test.cc fault_history_test.cc
     DEPENDS watch test_https)
 endif()

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "watch/availability.h"
+#include "watch/duties/availability.h"
 
 namespace plan::watch {
 namespace {
@@ -24,7 +24,7 @@ TEST(AccountMeter, AMemberThatOnlyRemembersItsAccountsIsTheLastChoiceAsWriter) {
   seen.answer = {.sql = Sql::ok, .cluster_status = "Primary", .local_state = "Synced", .read_only = false};
   seen.probed.accounts_lost = true;
   EXPECT_TRUE(availability({seen}, {}).available);
-  EXPECT_EQ(writer_fitness(seen, {}, false), Fitness::reserve);
+  EXPECT_EQ(assess(seen, {}).writer, Fitness::damaged);
 }
 
 TEST(AccountMeter, AMemberThatDeniesItsWatcherLosesItsClientsOnlyIfItSurelyHasNoAccounts) {
@@ -34,7 +34,7 @@ TEST(AccountMeter, AMemberThatDeniesItsWatcherLosesItsClientsOnlyIfItSurelyHasNo
   EXPECT_TRUE(availability({seen}, {}).available);
   seen.answer.no_accounts = true;
   EXPECT_FALSE(availability({seen}, {}).available);
-  EXPECT_EQ(writer_fitness(seen, {}, false), Fitness::unfit);
+  EXPECT_EQ(assess(seen, {}).writer, Fitness::unfit);
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-#include "watch/availability.h"
+#include "watch/duties/availability.h"
 
 #include <gtest/gtest.h>
 
@@ -12,6 +12,7 @@ std::optional<Seen> member(const char* status, const char* state, bool read_only
 }
 
 bool available(const std::optional<Seen>& seen, AvailabilityRules rules = {}) { return availability({seen}, rules).available; }
+Fitness writer_fitness(const Seen& seen, AvailabilityRules rules, bool drained) { return assess(seen, {rules, false, drained}).writer; }
 
 TEST(Availability, IsForSyncedMembersOfThePrimaryComponent) {
   EXPECT_TRUE(available(member("Primary", "Synced")));
@@ -52,7 +53,7 @@ TEST(WriterFitness, OutlastsAShortTransferAndAFullServer) {
   seen.replication = Replication{.desynced_seconds = 14};
   EXPECT_EQ(writer_fitness(seen, {}, false), Fitness::busy);
   seen.replication = Replication{.desynced_seconds = 15};
-  EXPECT_EQ(writer_fitness(seen, {}, false), Fitness::reserve);
+  EXPECT_EQ(writer_fitness(seen, {}, false), Fitness::desynced);
   EXPECT_EQ(writer_fitness(seen, {.when_donor = true}, false), Fitness::busy);
   seen.writes_stalled = true;
   EXPECT_EQ(writer_fitness(seen, {.when_donor = true}, false), Fitness::unfit);
@@ -118,9 +119,9 @@ TEST(Availability, OutlastsAWatcherThatCannotCheck) {
 TEST(ReaderAccess, OutlastsTheLockOfADump) {
   auto seen = member("Primary", "Donor/Desynced");
   seen->replication = Replication{.lag_seconds = 600, .desynced_seconds = 600};
-  EXPECT_EQ(reader_access(*seen, availability({seen}, {})), "keep");
+  EXPECT_EQ(assess(*seen, {}).readers, Readers::keep);
   seen->answer.cluster_status = "non-Primary";
-  EXPECT_EQ(reader_access(*seen, availability({seen}, {})), "closed");
+  EXPECT_EQ(assess(*seen, {}).readers, Readers::closed);
 }
 
 TEST(Availability, NeedsAServerThatAnswers) {

@@ -1,4 +1,4 @@
-#include "watch/binlog_filters.h"
+#include "watch/writer/binlog_filters.h"
 
 #include <gtest/gtest.h>
 

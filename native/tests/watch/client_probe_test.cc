@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "watch/availability.h"
+#include "watch/duties/availability.h"
 
 namespace plan::watch {
 namespace {

@@ -1,4 +1,4 @@
-#include "watch/client_sockets.h"
+#include "watch/writer/client_sockets.h"
 
 #include <gtest/gtest.h>
 #include <netinet/in.h>

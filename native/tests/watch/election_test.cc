@@ -1,4 +1,4 @@
-#include "watch/election.h"
+#include "watch/writer/election.h"
 
 #include <array>
 #include <random>
@@ -182,7 +182,7 @@ TEST_F(Elections, KeepAWriterWhoseWatcherHasMissedChecksBecauseItWasFrozen) {
 }
 
 TEST_F(Elections, KeepADonorUntilThereIsABetterMember) {
-  for (auto& member : members) member.fitness = Fitness::reserve;
+  for (auto& member : members) member.fitness = Fitness::desynced;
   EXPECT_EQ(writer_after(10min), "0");
   EXPECT_EQ(row.version, 2);
   members[1].fitness = Fitness::fit;
@@ -220,6 +220,58 @@ TEST_F(Elections, KeepTheWriterWhenTheTableIsDropped) {
   row = {};
   EXPECT_EQ(writer_after(kStep), "2");
   EXPECT_EQ(writer_after(10s), "2");
+}
+
+TEST_F(Elections, PreferAFitMemberToAReserveAndThatToOneWithOtherRows) {
+  members[1].fitness = Fitness::doubted;
+  members[2].fitness = Fitness::reserve;
+  members[0].in_component = false;
+  EXPECT_EQ(writer_after(3s), "2");
+  members[2].in_component = false;
+  EXPECT_EQ(writer_after(4s), "1");
+  members[0].in_component = true;
+  EXPECT_EQ(writer_after(65s), "0");
+}
+
+TEST_F(Elections, KeepAReserveBehindHoweverLateGaleraNoticesACrash) {
+  members[1].fitness = Fitness::reserve;
+  members[0].watcher.reset();
+  for (auto& member : members) member.can_commit = false;
+  run(6s);
+  for (auto& member : members) member.can_commit = true;
+  members[0].in_component = false;
+  EXPECT_EQ(writer_after(1s), "2");
+}
+
+TEST_F(Elections, KeepAReserveBehindAfterAChallenge) {
+  members[1].fitness = Fitness::reserve;
+  members[0].watcher.reset();
+  EXPECT_EQ(writer_after(4s), "2");
+}
+
+TEST_F(Elections, LeaveAReserveItsClientsWhileTheBetterMemberKeepsCrashing) {
+  members[0].fitness = members[2].fitness = Fitness::reserve;
+  for (int crash = 0; crash < 5; ++crash) {
+    members[1].in_component = false;
+    run(5s);
+    members[1].in_component = true;
+    EXPECT_EQ(writer_after(50s), "0");
+  }
+  EXPECT_EQ(writer_after(15s), "1");
+}
+
+TEST_F(Elections, KeepAWriterThatFailsAComparison) {
+  members[0].fitness = Fitness::doubted;
+  EXPECT_EQ(writer_after(10min), "0");
+}
+
+TEST_F(Elections, TakeAReserveOrADoubtedMemberIfLoadBalancersReachNoOther) {
+  members[1].fitness = Fitness::doubted;
+  members[2].fitness = Fitness::reserve;
+  members[0].checked = Checked::earlier;
+  EXPECT_EQ(writer_after(20s), "2");
+  members[2].checked = Checked::earlier;
+  EXPECT_EQ(writer_after(6s), "1");
 }
 
 class ProxiedElections : public Elections {
@@ -293,7 +345,7 @@ TEST_F(Elections, AlwaysEndWithOneWriterThatStays) {
     for (int change = 0; change < 8; ++change) {
       Member& member = members.at(random() % 3);
       member = {member.watcher,
-                static_cast<Fitness>(random() % 5),
+                static_cast<Fitness>(random() % 8),
                 static_cast<Checked>(random() % 4),
                 mostly(),
                 mostly(),
@@ -308,7 +360,7 @@ TEST_F(Elections, AlwaysEndWithOneWriterThatStays) {
     Member& healthy = members.at(random() % 3);
     healthy = {.watcher = healthy.watcher};
     if (!healthy.watcher) start(healthy);
-    const std::string writer = writer_after(60s);
+    const std::string writer = writer_after(2min);
     ASSERT_EQ(writer.size(), 1U) << round;
     ASSERT_EQ(writer_after(40s), writer) << round;
   }

@@ -1,4 +1,4 @@
-#include "watch/proxies.h"
+#include "watch/writer/proxies.h"
 
 #include <gtest/gtest.h>
 

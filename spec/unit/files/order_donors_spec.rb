@@ -5,9 +5,10 @@ require 'tempfile'
 
 RSpec.describe 'files/order-donors' do
   # With a fake watcher on 127.0.0.1, and none on the other addresses
-  def order(donors, writer)
+  def order(donors, writer, unfit = 'other')
+    header = "Galera-Duties: member=#{unfit} writer=last readers=last donor=last backup=last codes=comparison_failed"
     TCPServer.open('127.0.0.1', 0) do |port|
-      watcher = Thread.new { port.accept.tap(&:gets).<<("HTTP/1.1 200 OK\r\n\r\n#{writer}\r\n").close }
+      watcher = Thread.new { port.accept.tap(&:gets).<<("HTTP/1.1 200 OK\r\n#{header}\r\n\r\n#{writer}\r\n").close }
       Tempfile.create do |unit|
         File.write(unit, "ExecStart=galera-watch --health-port #{port.addr[1]}\n")
         IO.popen([{ 'GALERA_WATCH_UNIT' => unit.path }, File.expand_path('../../../files/order-donors', __dir__),
@@ -19,6 +20,7 @@ RSpec.describe 'files/order-donors' do
   end
 
   { %w[db1,db2,,db2 db1] => 'db2,db1,,db2', ['db10,db1,db2,', 'db1'] => 'db10,db2,db1,', %w[db1 db1] => '',
+    %w[db1,db2,,db2 db1 db2] => 'db1,,db1', %w[db1,db2,db3 db2 db1] => 'db3,db2,db1',
     %w[db1,db2,,db3 db3] => '', ['db1,db2', 'Galera cluster node is synced.'] => '' }.each do |given, wanted|
     it("makes #{wanted.inspect} of #{given}") { expect(order(*given)).to eq(wanted) }
   end

@@ -16,7 +16,7 @@ RSpec.describe 'galera_drain' do
     Puppet::Type.type(:galera_drain).provider(:mariadb)
     stub_const('PuppetX::Galera::Drain::LoadBalancers::FILE', checks)
     allow(PuppetX::Galera::Drain::Sessions).to receive(:new).and_return(sessions)
-    allow(PuppetX::Galera::Reach).to receive(:connected?).and_return(false)
+    allow(PuppetX::Galera::Reach).to receive(:transferring?).and_return(false)
     allow(PuppetX::Galera::Command).to receive(:monotonic) { clock.now }
     allow(Kernel).to receive(:sleep) { |seconds| clock.now += seconds }
     allow(unit).to receive(:look).and_return(look('active', running: true).tap { |one| one.invocation = 'a1' })

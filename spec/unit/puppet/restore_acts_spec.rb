@@ -17,9 +17,7 @@ RSpec.describe 'The types of jobs and restores' do
     %i[galera_job galera_swap].each { |name| Puppet::Type.type(name).provider(:mariadb) }
     allow(PuppetX::Galera::Unit).to receive(:new).with('galera-job-restore').and_return(job_unit)
     allow(server).to receive(:datadir).and_return(datadir)
-    allow(PuppetX::Galera::Command).to receive(:run).and_wrap_original do |run, *command, **options|
-      next run.call(*command, **options) unless command.first == 'systemd-run'
-
+    allow(job_unit).to receive(:launch) do |*command|
       started << command
       PuppetX::Galera::Command::Result.new(status: 0)
     end

@@ -257,7 +257,7 @@ RSpec.describe 'The types of state transfers' do
         expect(apply(copy(restart: 'garb')).failed).to be true
         systemctl(0)
         expect(Array.new(2) { apply(copy(restart: 'garb')).changed }).to eq([true, false])
-        expect(File.read(calls)).to eq("try-restart garb\n" * 2)
+        expect(File.read(calls)).to eq("try-restart garb.service\n" * 2)
       end
     end
 

@@ -51,7 +51,7 @@ module Lab
       note "puppet agent -t on all members, with the earlier release on #{names(cluster.members.drop(1))}"
       runs = Shell.in_parallel(cluster.members) do |machine|
         environment = machine.name == cluster.members.first.name ? 'production' : EARLIER
-        AgentRun.new(machine, '--environment', environment).call
+        AgentRun.new(machine, *lock_arguments, '--environment', environment).call
       end
       keep(runs)
     end

@@ -107,7 +107,7 @@ Lab::Scenario.define 'maintenance-new-disks',
     begin_maintenance(out, '--yes', exit_code: 1)
     galera_says = galera('maintenance', Lab::Settings::CLUSTER, out.certname, 'on', '--reason', 'new disks', '--yes',
                          '--allow-read-only').out
-    expect galera_says.match?(/no member takes writes.*^finished/m), "the maintenance says: #{galera_says}"
+    expect galera_says.match?(/no member would take writes.*^finished/m), "the maintenance says: #{galera_says}"
 
     out.run('find', '/var/lib/mysql', '-mindepth', '1', '-delete')
     expect_ok run_agent(out)

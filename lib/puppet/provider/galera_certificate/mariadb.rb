@@ -44,7 +44,7 @@ Puppet::Type.type(:galera_certificate).provide(:mariadb) do
 
   # garbd's unit allows two minutes for a stop.
   def restart(service)
-    result = PuppetX::Galera::Command.run('systemctl', 'try-restart', service, timeout: 150)
+    result = PuppetX::Galera::Unit.new(service).control('try-restart', timeout: 150)
     raise Puppet::Error, "#{service} was not restarted for the new certificate: #{result.complaint}" unless result.ok?
 
     true

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/member/status_file'
+require_relative '../../../puppet_x/galera/comparison/findings'
 require_relative '../../../puppet_x/galera/member/clearance'
 require_relative '../../../puppet_x/galera/resources/machine'
 require_relative '../../../puppet_x/galera/member/outside'
@@ -66,10 +66,18 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
   def stop_first?
     status = @outcome.status
     return true if status.disconnected? || @outcome.look.stopping?
-    return PuppetX::Galera::Reach.any?(resource[:peers], resource[:port]) if status.denied? && resource[:rebuild]
+    return PuppetX::Galera::Reach.any?(resource[:peers], resource[:port]) if restarts_unchecked?(status)
     return may_restart?(status) if resource.restart?
 
     resource.anew? && kept_from_others?(status)
+  end
+
+  # Such a server will not show that it is Synced, so an answer from another member has to do.
+  def restarts_unchecked?(status)
+    return resource[:rebuild] if status.denied?
+
+    stuck = status.sql == 'refused' || (status.cluster_status == 'Primary' && !status.synced?)
+    stuck && resource.restart? && resource[:peers].any? && !PuppetX::Galera::Reach.transferring?(resource[:port])
   end
 
   # Refuses if its data is not the cluster's, or if its settings would put it in another cluster, or in none.
@@ -84,7 +92,8 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
   end
 
   def patience
-    @outcome.status.synced? || @outcome.status.denied? ? PuppetX::Galera::Unit::STOP_PATIENCE : resource[:watch]
+    working = @outcome.status.cluster_status == 'Primary' || @outcome.status.denied?
+    working ? PuppetX::Galera::Unit::STOP_PATIENCE : resource[:watch]
   end
 
   # A member's server without Galera takes writes that nobody else gets: it is stopped at once, and they are kept.
@@ -134,7 +143,7 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
     gate = clearance
     hold if gate.needed?
     gate.grant
-    PuppetX::Galera::Background::StatusFile.new('findings').remove if marks.diverged?
+    PuppetX::Galera::Comparison::Findings.new.clear if marks.diverged?
     return unless resource[:rebuild]
 
     PuppetX::Galera::Outside.new(datadir).clear

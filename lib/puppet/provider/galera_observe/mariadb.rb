@@ -17,6 +17,7 @@ require_relative '../../../puppet_x/galera/tuning/capacity'
 require_relative '../../../puppet_x/galera/tuning/chosen_sizes'
 require_relative '../../../puppet_x/galera/tuning/running_settings'
 require_relative '../../../puppet_x/galera/member/start_watch'
+require_relative '../../../puppet_x/galera/member/watcher_report'
 require_relative '../../../puppet_x/plan/run_id'
 
 Puppet::Type.type(:galera_observe).provide(:mariadb) do
@@ -28,7 +29,8 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
     refused, ended = check_protocol
     seen = observe
     note_synced(seen) if seen.values_at('cluster_status', 'local_state') == %w[Primary Synced]
-    restore_appliers(seen)
+    paths = places
+    restore_appliers(seen, paths['config_file'])
     seen['held'] = false if in_service?(seen) && state.release
     ended ||= end_of_server(seen)
     seen.merge('run' => PuppetX::Plan::RunId.of(resource.catalog), 'ended' => ended, 'protocol_refused' => refused,
@@ -36,8 +38,9 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
                'unreachable' => unreachable(seen), **connections,
                'datadir' => datadir.path, 'error_log' => server.error_log, 'emergency' => emergency,
                **defaults.to_h { |name, default| ["own_#{name}", default.set_by_user?] },
-               'stunnel' => !PuppetX::Galera::Command.which('stunnel').nil?, **duties(seen), **places,
-               'sizes' => sizes(seen), 'restart_requested' => state.restart_requested?(seen['invocation']))
+               'stunnel' => !PuppetX::Galera::Command.which('stunnel').nil?, **duties(seen), **paths,
+               'sizes' => sizes(seen, paths['config_file']),
+               'restart_requested' => state.restart_requested?(seen['invocation']))
   end
 
   # Held means both: nothing runs, and nothing may start. What is Primary is not to be held, nor what may be.
@@ -106,7 +109,9 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
   def duties(seen)
     primary = seen['cluster_status'] == 'Primary' && !resource.noop?
     found = primary ? PuppetX::Galera::Duties.new(unit: unit, server: server).to_h : PuppetX::Galera::Duties::NONE
-    found.merge('files' => files, 'accounts_lost' => accounts_lost?(primary))
+    watcher = PuppetX::Galera::WatcherReport.new
+    found.merge('files' => files, 'accounts_lost' => accounts_lost?(primary), 'duties' => watcher.duties,
+                'writer' => watcher.writer?)
   end
 
   def accounts_lost?(primary)
@@ -124,26 +129,22 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
     PuppetX::Galera::ServerDefault::ALL.to_h { |name, _| [name, PuppetX::Galera::ServerDefault.new(server, name)] }
   end
 
-  def restore_appliers(seen)
-    return if seen['cluster_status'] != 'Primary' || resource.noop? || !configured?
+  def restore_appliers(seen, config_file)
+    return if seen['cluster_status'] != 'Primary' || resource.noop? || !File.exist?(config_file.to_s)
 
-    PuppetX::Galera::Tuning::Appliers.new(server, places['config_file']).restore_default
+    PuppetX::Galera::Tuning::Appliers.new(server, config_file).restore_default
   end
 
-  def configured?
-    File.exist?(places['config_file'].to_s)
-  end
-
-  def sizes(seen)
+  def sizes(seen, config_file)
     chosen = PuppetX::Galera::Tuning::ChosenSizes.new(state.path, server)
-    record_sizes(chosen, seen) if seen['installed'] && resource[:config_file] && !resource.noop?
+    record_sizes(chosen, seen, config_file) if seen['installed'] && config_file && !resource.noop?
     chosen.for_option_file
   end
 
   # A full disk must not keep the member from reporting.
-  def record_sizes(chosen, seen)
-    if configured?
-      chosen.recover(places['config_file'])
+  def record_sizes(chosen, seen, config_file)
+    if File.exist?(config_file)
+      chosen.recover(config_file)
     elsif new_machine?(seen)
       chosen.choose(PuppetX::Galera::Tuning::Capacity.new(resource[:service], datadir.path))
     end

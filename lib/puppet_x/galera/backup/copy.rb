@@ -49,7 +49,7 @@ module PuppetX
         def call(taken, labels = {})
           status = @eligibility.check
           started = Time.now
-          fields = describe(status, started, taken).merge(labels)
+          fields = describe(status, started, taken).merge(labels, { 'fault' => @eligibility.fault }.compact)
           begin
             login = LentLogin.new(@server.socket, @server.client.admitted, @user)
             fields.merge!(login.open { |connection| transfer(fields, connection) })

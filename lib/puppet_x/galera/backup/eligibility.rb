@@ -21,6 +21,8 @@ module PuppetX
         HEAD_START = 10
         # The writer goes last, even while it has fewer clients than the others.
         WRITER_DELAY = 25
+        # A member with a fault also waits for a writer that has first spent a minute as a donor.
+        FAULT_DELAY = 90
 
         def initialize(server, config, state: MemberState.new)
           @server = server
@@ -36,7 +38,7 @@ module PuppetX
             check_marks
             status = @server.status
             raise Error, status.reason if status.denied?
-            return status.tap { check_accounts } if status.synced?
+            return status.tap { check_duty(accounts: true) } if status.synced?
             raise ineligible(unsynced(status)) if Command.monotonic >= deadline
 
             sleep(POLL)
@@ -54,8 +56,14 @@ module PuppetX
           status
         end
 
+        # The code of what makes this member the last choice, or nil
+        def fault
+          WatcherReport.new.duties&.dig('backup', 'code')
+        end
+
         # The smallest of three counts: the watcher's own queries count while they run.
         def delay
+          return FAULT_DELAY if fault
           return WRITER_DELAY if WatcherReport.new.writer?
 
           sessions = Drain::Sessions.new(@server)
@@ -65,16 +73,25 @@ module PuppetX
 
         private
 
-        def check_accounts
-          lost = Accounts.lost? { |query| @server.execute("SET SESSION wsrep_on = OFF; #{query}") }
-          raise ineligible('has lost its accounts') if lost
+        # Without a watcher, the member checks the two faults that rule a backup out.
+        def check_duty(accounts: false)
+          duties = WatcherReport.new.duties
+          limit = duties ? duties['backup'] : limit_without_watcher(accounts)
+          raise ineligible("is not fit for a backup: #{limit['code']}") if limit && limit['level'] == 'no'
+        end
+
+        def limit_without_watcher(accounts)
+          return { 'level' => 'no', 'code' => 'own_rows' } if own_rows?
+          return unless accounts && Accounts.lost? { |query| @server.execute("SET SESSION wsrep_on = OFF; #{query}") }
+
+          { 'level' => 'no', 'code' => 'accounts_lost' }
         end
 
         def check_marks
           raise ineligible('is drained or in maintenance') if Drain::Marker.new(@state).exist?
 
           datadir = Datadir.new(@server.datadir)
-          return unless DataMarks.new(datadir).forced? || Outside.new(datadir).reason || own_rows?
+          return check_duty unless DataMarks.new(datadir).forced? || Outside.new(datadir).reason
 
           raise ineligible('may have other rows than the cluster')
         end

@@ -50,6 +50,11 @@ module PuppetX
           define_method(field) { @fields[field] }
         end
 
+        # The code of a fault that its member had, such as 'comparison_failed'
+        def fault
+          @fields['fault']
+        end
+
         def started
           parse_time(@fields['started'] || id)
         end

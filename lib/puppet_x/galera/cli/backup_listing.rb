@@ -140,6 +140,7 @@ module PuppetX
         def row(backup)
           state = backup['verified'] ? "verified #{backup['verified']}" : 'not verified'
           state += ', long-term' if backup['long_term']
+          state += ", made despite #{backup['fault']}" if backup['fault']
           [*backup.values_at('id', 'time', 'seqno'), backup['size'] && Bytes.text(backup['size']),
            *backup.values_at('version', 'member'), backup['problem'] ? "unusable: #{backup['problem']}" : state]
         end

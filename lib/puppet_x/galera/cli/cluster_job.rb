@@ -37,7 +37,7 @@ module PuppetX
       def submit(apply: true, terms: {})
         @overview = with_puppet_errors { @api.overviews(@cluster, Health.new.max_age).first }
         request = { 'task' => @task, 'id' => @id, 'options' => JSON.generate(@options), **terms,
-                    'unavailable' => names { |row| row['health'] != 'healthy' },
+                    'unavailable' => names { |row| unavailable?(row) },
                     'silent' => names { |row| !reporting?(row) } }
         word = Cli::JobSummary.attach(request, @options) do |value|
           OperatorWord.new(@api, @cluster, nil).say('job_requests', 'add --yes', done: apply, value: value) do |changed|
@@ -89,6 +89,11 @@ module PuppetX
       def runners(variables)
         name, key = @task == 'restore' ? %w[restore job] : ['jobs', @task]
         variables.fetch("galera::#{name}") { variables[name] }.dig(key, 'members')
+      end
+
+      # For a backup, each member decides by its duties.
+      def unavailable?(row)
+        @task == 'backup' ? Cli::EarlierReleases.row(row)['unavailable'] : row['health'] != 'healthy'
       end
 
       def reporting?(row)

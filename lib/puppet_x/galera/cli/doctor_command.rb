@@ -4,6 +4,7 @@ require_relative '../doctor/bundle'
 require_relative '../doctor/cluster_checks'
 require_relative '../doctor/member_checks'
 require_relative '../doctor/report'
+require_relative '../doctor/zone_check'
 require_relative '../system/duration'
 require_relative 'doctor_job'
 require_relative 'earlier_releases'
@@ -50,7 +51,9 @@ module PuppetX
         def report(cluster, results)
           overview = overview_of(cluster)
           orchestrators = @api.orchestrators
-          all = { nil => Doctor::ClusterChecks.new(overview, orchestrators).call }.merge(results)
+          shared = Doctor::ClusterChecks.new(overview, orchestrators).call
+          shared['findings'] += Doctor::ZoneCheck.new(overview['members'], results).findings
+          all = { nil => shared }.merge(results)
           @bundle&.write(Doctor::Report.of(all, [], overview.slice('checks')), results,
                          overview: overview, orchestrators: orchestrators, timeline: @api.timeline(cluster))
           { 'cluster' => cluster, 'bundle' => @bundle&.path }.merge(Doctor::Report.of(all, @ignored, overview))

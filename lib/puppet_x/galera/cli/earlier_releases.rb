@@ -5,7 +5,7 @@ require_relative '../../plan/operator'
 module PuppetX
   module Galera
     module Cli
-      # Adds the fields that an orchestrator before 0.5.0 does not send, from the sentences of that release. No other
+      # Adds the fields that an earlier orchestrator does not send, from the sentences of that release. No other
       # command code may read the orchestrator's sentences.
       module EarlierReleases
         NO_CODE = { 'code' => 'other', 'severity' => 'info' }.freeze
@@ -26,6 +26,7 @@ module PuppetX
         # Of a member
         def self.row(given)
           { 'reporting' => !given['run_obstacle'].to_s.start_with?('it does not report'),
+            'unavailable' => given['health'] != 'healthy',
             'announcement_due' => given['run'].to_s.include?('what its server offers has changed') }.merge(given)
         end
 

@@ -11,15 +11,19 @@ module PuppetX
     class LocalStatus
       # A donor has all data, and serves.
       SERVING = %w[Primary/Synced Primary/Donor/Desynced].freeze
-      # By the watcher's field: the code and the text
-      OBSTACLES = { 'full_disk' => ['disk_full', 'has a full disk'],
-                    'rejects_queries' => ['queries_rejected', 'rejects queries'],
-                    'connections_full' => ['connections_full', 'has reached max_connections'],
-                    'writes_stalled' => ['writes_stalled', 'commits nothing, although writes are waiting'] }.freeze
-      # A member cannot read the plan's table. spec/orchestrator/checks_spec.rb compares the two.
-      SEVERITIES = { 'disk_full' => 'critical', 'writes_stalled' => 'critical', 'queries_rejected' => 'warning',
-                     'connections_full' => 'warning', 'clients_refused' => 'warning', 'member_down' => 'warning',
-                     'maintenance' => 'info' }.freeze
+      # By the watcher's code: the severity and the text. A member cannot read the plan's table of checks, and
+      # spec/orchestrator/checks_spec.rb compares the two.
+      FAULTS = { 'replication_off' => ['critical', 'runs with wsrep_on = OFF'],
+                 'disk_full' => ['critical', 'has a full disk'],
+                 'disk_slow' => ['critical', 'has a disk that holds up writes'],
+                 'writes_stalled' => ['critical', 'commits nothing, although writes are waiting'],
+                 'accounts_lost' => ['critical', 'has lost its accounts'],
+                 'own_rows' => ['critical', 'may have rows that the others lack'],
+                 'comparison_failed' => ['critical', 'has failed a comparison'],
+                 'clients_refused' => ['warning', 'does not serve clients'],
+                 'queries_rejected' => ['warning', 'rejects queries'],
+                 'connections_full' => ['warning', 'has reached max_connections'] }.freeze
+      SEVERITIES = FAULTS.transform_values(&:first).merge('member_down' => 'warning', 'maintenance' => 'info').freeze
       ASK = "run 'puppet galera status' on the orchestrator's host"
 
       def initialize(cluster, service, arbitrator: false)
@@ -39,7 +43,7 @@ module PuppetX
 
       # Each has 'health', 'text' and 'next'. Empty if the cluster is healthy.
       def problems
-        [own_problem, cluster_problem].compact
+        [*own_problems, cluster_problem].compact
       end
 
       private
@@ -60,17 +64,18 @@ module PuppetX
         !serving? && cluster_health == 'maintenance' && %w[held stopped].include?(report.dig('seen', 'server'))
       end
 
-      def own_problem
-        return problem('maintenance', 'this member is in maintenance', ASK, 'maintenance') if in_maintenance?
-        return problem('degraded', "this member is #{state}", how_to_start, 'member_down') unless serving?
+      def own_problems
+        return [problem('maintenance', 'this member is in maintenance', ASK, 'maintenance')] if in_maintenance?
+        return faults if serving? || (faults.any? && state.start_with?('Primary'))
 
-        seen = report['seen'] || {}
-        code, text = OBSTACLES.find { |field, _| seen[field] }&.last
-        if seen['client'] == 'refused'
-          code = 'clients_refused'
-          text = "does not serve clients: #{seen['client_reason']}"
+        [problem('degraded', "this member is #{state}", how_to_start, 'member_down'), *faults]
+      end
+
+      def faults
+        FAULTS.slice(*FAULTS.keys & report['codes'].to_a).map do |code, (_, text)|
+          reason = ": #{report.dig('seen', 'client_reason')}" if code == 'clients_refused'
+          problem('degraded', "this member #{text}#{reason}", ASK, code)
         end
-        problem('degraded', "this member #{text}", ASK, code) if code
       end
 
       def how_to_start

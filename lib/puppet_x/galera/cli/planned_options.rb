@@ -23,7 +23,7 @@ module PuppetX
         case switch
         when 'on' then work.begin_maintenance(member, reason: @options[:reason], ends_at: ends_at, **consent)
         when 'off'
-          refuse_with("'off'", :reason, :for, :until, :allow_read_only)
+          refuse_with("'off'", :reason, :for, :until, :allow_read_only, :force)
           work.end_maintenance(member)
         else raise ArgumentError, "the last argument must be 'on' or 'off', not #{switch.inspect}"
         end
@@ -36,13 +36,13 @@ module PuppetX
         return work.restart(task, members.first, **consent) unless @options[:cancel]
         raise ArgumentError, '--cancel takes no member' if members.any?
 
-        refuse_with('--cancel', :reboot, :allow_read_only)
+        refuse_with('--cancel', :reboot, :allow_read_only, :force)
         work.cancel_restart
       end
 
       def rebuild(member)
-        refuse_with('--cancel', :from, :discard) if @options[:cancel]
-        work.rebuild(member, @options.slice(:from, :discard, :cancel).transform_keys(&:to_s))
+        refuse_with('--cancel', :from, :discard, :force) if @options[:cancel]
+        work.rebuild(member, @options.slice(:from, :discard, :force, :cancel).transform_keys(&:to_s))
       end
 
       def stop
@@ -60,7 +60,7 @@ module PuppetX
       private
 
       def consent
-        @options.slice(:allow_read_only)
+        @options.slice(:allow_read_only, :force)
       end
 
       def work(default_timeout = DEFAULT_TIMEOUT)

@@ -29,10 +29,10 @@ module PuppetX
         @progress = Progress.new(api, cluster, out: out)
       end
 
-      # +ends_at+: a Time, or nil.
-      def begin_maintenance(member, reason:, ends_at:, allow_read_only: false)
+      # +ends_at+: a Time, or nil. +consent+: allow_read_only, force.
+      def begin_maintenance(member, reason:, ends_at:, **consent)
         request = { 'member' => member, 'reason' => checked_reason(reason), **duration(ends_at) }
-        submit('maintenance_requests', member, request.merge(terms_of_stop(allow_read_only))) do
+        submit('maintenance_requests', member, request.merge(terms_of_stop(consent))) do
           wait_for_member(member) { |row| row['state'] == 'maintenance' }
         end
       end
@@ -44,8 +44,8 @@ module PuppetX
       end
 
       # +task+: 'restart' or 'reboot'. +member+: nil for all.
-      def restart(task, member, allow_read_only: false)
-        request = { 'task' => task, 'member' => member, **terms_of_stop(allow_read_only) }
+      def restart(task, member, **consent)
+        request = { 'task' => task, 'member' => member, **terms_of_stop(consent) }
         writer = rows.find { |row| row['writer'] == 'writer' }
         request['writer'] = writer['certname'] if writer
         submit('restart_requests', member, request) { follow_restarts(task) }
@@ -55,8 +55,9 @@ module PuppetX
         submit('restart_requests', nil, 'task' => 'cancel') { nil }
       end
 
-      # +terms+: 'from', 'discard' or 'cancel'. A member that turns clients away can still send or take data.
+      # +terms+: 'from', 'discard', 'force' or 'cancel'. A member that turns clients away can still send or take data.
       def rebuild(member, terms)
+        await_updates unless terms['cancel']
         away = rows.reject { |row| row['health'] == 'healthy' || row['state'] == 'Primary/Synced' }
         request = terms.merge('member' => member, 'unavailable' => away.map { |row| row['certname'] })
         submit('rebuild_requests', member, request) { follow_rebuild(member) unless terms['cancel'] }
@@ -163,15 +164,17 @@ module PuppetX
         overview['members'].any? { |row| row['certname'] == name && row['state'] == 'failed' }
       end
 
-      def terms_of_stop(allow_read_only)
+      def terms_of_stop(consent)
         await_updates
-        { 'unavailable' => unavailable, **(allow_read_only ? { 'allow_read_only' => true } : {}) }
+        { 'unavailable' => unavailable, **consent.select { |_, given| given }.transform_keys(&:to_s) }
       end
 
-      # The operator may just have moved the writer, which the plan only learns from an agent run.
+      # The operator may just have ended a fault or a pause, and the plan learns the result only from an agent run.
       def await_updates
         current = lambda do |overview|
-          overview['members'].none? { |row| Cli::EarlierReleases.row(row)['announcement_due'] && !row['run_obstacle'] }
+          overview['members'].none? do |row|
+            (Cli::EarlierReleases.row(row)['announcement_due'] || row['pause'] == 'ending') && !row['run_obstacle']
+          end
         end
         with_puppet_errors do
           @progress.follow(UPDATE_SECONDS, &current) unless current.call(@api.overviews(@cluster, 1).first)
@@ -180,7 +183,7 @@ module PuppetX
 
       # The plan knows only what agent runs have reported, and watchers know more.
       def unavailable
-        rows.reject { |row| row['health'] == 'healthy' }.map { |row| row['certname'] }
+        rows.select { |row| Cli::EarlierReleases.row(row)['unavailable'] }.map { |row| row['certname'] }
       end
 
       def rows

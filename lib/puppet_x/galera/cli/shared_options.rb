@@ -19,6 +19,7 @@ module PuppetX
           accept: ['--accept RISKS', 'The names of the risks that you accept, separated by commas.'],
           allow_read_only: ['--allow-read-only',
                             'Stop a member although all others have read_only, so that none takes writes meanwhile.'],
+          force: ['--force', 'Stop a member although the others are less fit. It does not override the quorum.'],
           reason: ['--reason TEXT', 'Why you do it, for the history.'],
           yes: ['--yes', 'Do it. Without this option, only show what would happen.'],
           orchestrator: ['--orchestrator URL', 'URL of the orchestrator. Default: the Puppet Server, port 8146.']

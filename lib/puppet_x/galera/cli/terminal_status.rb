@@ -50,7 +50,7 @@ module PuppetX
         end
 
         def problems
-          @cluster['problems'].zip(@cluster['doubts']).map { |one, text| one.merge('text' => text) }
+          joined(@cluster['problems'].zip(@cluster['doubts']).map { |one, text| one.merge('alone' => text) })
         end
 
         # A member knows only the whole sentence.
@@ -60,10 +60,17 @@ module PuppetX
         end
 
         def notices
-          @cluster['notices'].group_by { |one| one.values_at('code', 'text', 'next') }.values.map do |same|
+          joined(@cluster['notices'].map do |one|
+                   one.merge('alone' => one.values_at('member', 'text').compact.join(' '))
+                 end)
+        end
+
+        # Entries that differ only in their member become one. 'alone' is the whole text of an entry that stays single.
+        def joined(entries)
+          entries.group_by { |one| one.values_at('code', 'text', 'detail', 'next') }.values.map do |same|
             names = same.filter_map { |one| one['member'] }.sort
-            subject = names.size > 1 ? ["#{names.join(', ')}: each"] : names
-            same.first.merge('text' => [*subject, same.first['text']].join(' '))
+            shared = "#{names.join(', ')}: each #{same.first.values_at('text', 'detail').compact.join('; ')}"
+            same.first.merge('text' => names.size > 1 ? shared : same.first['alone'])
           end
         end
 

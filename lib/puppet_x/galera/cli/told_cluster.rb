@@ -32,7 +32,7 @@ module PuppetX
 
       def member(told)
         told.slice('certname', 'resource', 'role', 'plan', 'state', 'position', 'old_position', 'replication', 'run',
-                   'planned', 'run_obstacle', 'health', 'writer', 'proxies', 'address', 'release')
+                   'planned', 'run_obstacle', 'health', 'writer', 'proxies', 'address', 'release', 'duties')
             .merge('seen' => time(told['heard_ms'])&.iso8601)
       end
 

@@ -12,6 +12,8 @@ module PuppetX
       class Findings
         # The watcher drops a status file of more than 16 KiB.
         MAX_BYTES = 8000
+        # The watcher's request for a comparison (native/watch/fault_history.h)
+        REQUEST = '/var/lib/galera-watch/replication-was-off'
 
         def initialize(directory: Background::StatusFile::DIRECTORY)
           @file = Background::StatusFile.new('findings', directory: directory)
@@ -28,10 +30,12 @@ module PuppetX
           bytes = 0
           @file.write('tables' => all.take_while { |one| (bytes += JSON.generate(one).bytesize) <= MAX_BYTES },
                       'count' => all.size)
+          Durable.unlink(REQUEST)
         end
 
         def clear
           @file.remove
+          Durable.unlink(REQUEST)
         end
       end
     end

@@ -2,6 +2,7 @@
 
 require 'fileutils'
 require 'rbconfig'
+require_relative '../mariadb/unit'
 require_relative '../system/activity'
 require_relative '../system/command'
 
@@ -21,12 +22,12 @@ module PuppetX
         class << self
           # Runs #extend_while_active in a unit that outlives the agent run, and that a reboot does not stop.
           def lift_for_server(pid, marker)
-            unit = "galera-shutdown-#{pid}"
-            return if !File.directory?(SYSTEMD) || Command.run('systemctl', 'is-active', unit).ok?
+            unit = Unit.new("galera-shutdown-#{pid}")
+            return if !File.directory?(SYSTEMD) || unit.active?
 
-            systemd('systemd-run', "--unit=#{unit}", '--collect', '--property=DefaultDependencies=no',
-                    '--description=More time for the shutdown of MariaDB', '--', RbConfig.ruby, '-r', __FILE__,
-                    '-e', "#{name}.extend_while_active(#{pid}, ARGV.first)", marker)
+            check(unit.launch('--property=DefaultDependencies=no',
+                              '--description=More time for the shutdown of MariaDB', '--', RbConfig.ruby,
+                              '-r', __FILE__, '-e', "#{name}.extend_while_active(#{pid}, ARGV.first)", marker))
           end
 
           def lift_for_reboot
@@ -35,7 +36,7 @@ module PuppetX
             path = File.join(SYSTEMD, REBOOT_FILE)
             FileUtils.mkdir_p(File.dirname(path))
             File.write(path, REBOOT_LIMIT)
-            systemd('systemctl', 'daemon-reload')
+            check(Unit.systemctl('daemon-reload'))
           rescue SystemCallError => e
             complain(e.message)
           end
@@ -57,9 +58,8 @@ module PuppetX
             warn("systemd-notify: #{result.complaint}") unless result.ok?
           end
 
-          def systemd(*command)
-            result = Command.run(*command)
-            complain("#{command.first}: #{result.complaint}") unless result.ok?
+          def check(result)
+            complain("systemd: #{result.complaint}") unless result.ok?
           end
 
           def complain(cause)

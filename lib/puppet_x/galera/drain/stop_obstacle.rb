@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../member/peer_probe'
 require_relative '../system/reach'
 
 module PuppetX
@@ -27,7 +28,7 @@ module PuppetX
       # A sentence, or nil if the server may be stopped. +members+: how many its Primary component must have.
       def reason(members:)
         return unless @unit.look.running?
-        return 'a state transfer is under way' if Reach::TRANSFER_PORTS.any? { |port| Reach.connected?(port) }
+        return 'a state transfer is under way' if Reach.transferring?(PeerProbe::PORT)
 
         status = @server.status
         return unless status.cluster_status == 'Primary'

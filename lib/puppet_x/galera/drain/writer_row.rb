@@ -2,8 +2,8 @@
 
 module PuppetX
   module Galera
-    # Requests in the row that the watchers share (native/watch/election.h). Each is a commit, so it waits for a running
-    # schema change, for up to +seconds+.
+    # Requests in the row that the watchers share (native/watch/writer/election.h). Each is a commit, so it waits for
+    # a running schema change, for up to +seconds+.
     class WriterRow
       UPDATE = 'SET SESSION wsrep_on = ON, wsrep_retry_autocommit = 5, autocommit = 1, max_statement_time = 0; ' \
                'UPDATE mysql.galera_writer SET version = version + 1'

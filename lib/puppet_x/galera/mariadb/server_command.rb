@@ -2,6 +2,7 @@
 
 require 'etc'
 require 'shellwords'
+require_relative 'unit'
 require_relative '../system/account'
 require_relative '../system/command'
 require_relative 'server_program'
@@ -138,7 +139,7 @@ module PuppetX
       end
 
       def properties
-        result = Command.run('systemctl', 'show', "--property=#{PROPERTIES.join(',')}", "#{@service}.service")
+        result = Unit.new(@service).show(PROPERTIES)
         lines = result.out.lines.map { |line| line.chomp.split('=', 2) }.select { |pair| pair.length == 2 }
         @files = lines.select { |name, _| name == 'EnvironmentFiles' }.map { |_, value| value.sub(/ \(.*\)\z/, '') }
         lines.to_h
@@ -148,7 +149,7 @@ module PuppetX
       def variables
         @variables ||= begin
           own = split(unit['Environment'])
-          manager = Command.run('systemctl', 'show-environment').out.lines.map(&:chomp)
+          manager = Unit.systemctl('show-environment').out.lines.map(&:chomp)
           (manager.flat_map { |line| split(line) } + own + @files.flat_map { |file| of_file(file) })
             .map { |text| text.split('=', 2) }.select { |pair| pair.length == 2 }.to_h
         end

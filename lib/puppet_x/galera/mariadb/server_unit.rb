@@ -35,22 +35,23 @@ module PuppetX
         def start(directory, user, options)
           socket = File.join(directory, SOCKET)
           AccountFiles.new(user).remove(socket)
-          systemd('systemd-run', "--unit=#{@name}", '--collect', "--description=#{@description}",
-                  '--property=OOMScoreAdjust=1000', "--property=LimitNOFILE=#{Command::OPEN_FILES}",
-                  '--', *Account.command_as(user), ServerProgram.path,
-                  "--datadir=#{directory}", "--socket=#{socket}", "--pid-file=#{directory}/copy.pid", *options)
-          pid = Unit.new(@name).look.main_pid
+          unit = Unit.new(@name)
+          check(unit.launch("--description=#{@description}", '--property=OOMScoreAdjust=1000',
+                            "--property=LimitNOFILE=#{Command::OPEN_FILES}", '--', *Account.command_as(user),
+                            ServerProgram.path, "--datadir=#{directory}", "--socket=#{socket}",
+                            "--pid-file=#{directory}/copy.pid", *options, timeout: STALL_SECONDS))
+          pid = unit.look.main_pid
           wait_for(socket, Activity.new(pid, limit: STALL_SECONDS))
           PrivateClient.new(socket, timeout: Command::Stall.new(STALL_SECONDS, [pid])).query('DO 0')
           socket
         end
 
         def stop
-          systemd('systemctl', 'stop', @name) if active?
+          check(Unit.new(@name).control('stop', timeout: STALL_SECONDS)) if active?
         end
 
         def active?
-          Command.run('systemctl', 'is-active', '--quiet', @name).ok?
+          Unit.new(@name).active?
         end
 
         private
@@ -65,9 +66,8 @@ module PuppetX
           end
         end
 
-        def systemd(*command)
-          result = Command.run(*command, timeout: STALL_SECONDS)
-          raise AdvisedError, "#{command.first}: #{result.complaint}" unless result.ok?
+        def check(result)
+          raise AdvisedError, "systemd: #{result.complaint}" unless result.ok?
         end
       end
     end

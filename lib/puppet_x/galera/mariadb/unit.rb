@@ -57,12 +57,35 @@ module PuppetX
 
       attr_reader :name
 
+      # For the verbs that take no unit
+      def self.systemctl(*arguments, **options)
+        Command.run('systemctl', *arguments, **options)
+      end
+
       def initialize(name)
         @name = name.end_with?('.service') ? name : "#{name}.service"
       end
 
+      # These three return a Command::Result.
+      def control(*arguments, **options)
+        Unit.systemctl(*arguments, name, **options)
+      end
+
+      def show(properties)
+        control('show', "--property=#{properties.join(',')}")
+      end
+
+      # Starts it as a transient unit.
+      def launch(*arguments, **options)
+        Command.run('systemd-run', "--unit=#{name}", '--collect', *arguments, **options)
+      end
+
+      def active?
+        control('is-active', '--quiet').ok?
+      end
+
       def look
-        result = systemctl('show', "--property=#{PROPERTIES.join(',')}", name)
+        result = show(PROPERTIES)
         values = result.out.lines.to_h { |line| line.chomp.split('=', 2) }
         unless result.ok? && values.key?('ActiveState')
           raise Puppet::Error, "cannot check whether #{name} is running: systemctl show: #{result.complaint}"
@@ -95,8 +118,8 @@ module PuppetX
       def start
         before = look
         finish_stop(LATE_PATIENCE) if before.given_up
-        systemctl('reset-failed', name) if before.active_state == 'failed'
-        result = systemctl('start', '--no-block', name)
+        control('reset-failed') if before.active_state == 'failed'
+        result = control('start', '--no-block')
         raise Puppet::Error, "systemctl start #{name}: #{result.complaint}" unless result.ok?
       end
 
@@ -109,7 +132,7 @@ module PuppetX
           wait_while_active(RECOVERY_PATIENCE) { |now| !recovers?(now) }
           before = look
         end
-        systemctl('stop', '--no-block', name)
+        control('stop', '--no-block')
         return kill if before.active_state == 'activating'
 
         finish_stop(before.given_up || before.stopping? ? LATE_PATIENCE : patience)
@@ -117,7 +140,7 @@ module PuppetX
 
       # For work whose result nobody wants any more: it is killed after so many seconds, even if it advances.
       def cancel(seconds)
-        systemctl('stop', '--no-block', name)
+        control('stop', '--no-block')
         kill unless wait_until_stopped(seconds)
       end
 
@@ -141,7 +164,7 @@ module PuppetX
 
       # The kernel needs time to free a large buffer pool.
       def kill
-        systemctl('kill', '--signal=KILL', name)
+        control('kill', '--signal=KILL')
         return if wait_while_active(COMMAND_TIMEOUT) { |now| stopped?(now) }
 
         raise Puppet::Error, "#{name} did not stop, even after SIGKILL; check `systemctl status #{name}`"
@@ -204,10 +227,6 @@ module PuppetX
 
       def stopped?(look)
         !(look.running? || look.job || look.given_up)
-      end
-
-      def systemctl(*arguments)
-        Command.run('systemctl', *arguments, timeout: COMMAND_TIMEOUT)
       end
     end
   end

@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'json'
+require_relative '../mariadb/unit'
 require_relative '../system/command'
 require_relative '../mariadb/datadir'
 require_relative '../system/durable'
@@ -44,7 +45,7 @@ module PuppetX
       private
 
       def timestamps
-        result = Command.run('systemctl', 'show', "--property=#{BEGAN},#{READY}", @unit_name)
+        result = Unit.new(@unit_name).show([BEGAN, READY])
         return unless result.ok?
 
         times = result.out.scan(/^(\w+)=(\d+)$/).to_h.transform_values(&:to_i)

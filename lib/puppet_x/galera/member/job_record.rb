@@ -46,8 +46,8 @@ module PuppetX
 
           stop
           @file.write('id' => id, 'request' => request, 'state' => 'running', 'attempts' => attempts + 1)
-          result = Command.run('systemd-run', "--unit=#{@unit.name}", '--collect', '--quiet', '--nice=10',
-                               "--description=Galera: #{@task} for an operator", *Program.command('job', @task))
+          result = @unit.launch('--quiet', '--nice=10', "--description=Galera: #{@task} for an operator",
+                                *Program.command('job', @task))
           fail_with("systemd-run: #{result.complaint}") unless result.ok?
         end
 

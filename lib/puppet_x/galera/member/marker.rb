@@ -5,7 +5,7 @@ require_relative '../system/durable'
 module PuppetX
   module Galera
     module Drain
-      # The file that makes galera-watch answer health checks with 503 (native/watch/availability.h).
+      # The file that makes galera-watch answer health checks with 503 (native/watch/duties/availability.h).
       #
       # It holds systemd's InvocationID of the drained server, so it has no effect on a later start. It stays until the
       # drain is ended, also across a reboot: a proxy may still have the member switched off.

@@ -18,7 +18,14 @@ module PuppetX
       end
 
       def initialize(reports = self.class.all)
+        @reports = reports
         @of_writer = reports.find { |report| %w[writer leaving].include?(report.dig('seen', 'writer')) } || {}
+      end
+
+      # By duty, the 'level' and 'code' of its limit. nil if no watcher reports them. An arbitrator beside the
+      # server has only a part of them.
+      def duties
+        @reports.filter_map { |report| report['duties'] }.max_by(&:size)
       end
 
       def writer?

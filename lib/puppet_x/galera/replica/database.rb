@@ -2,6 +2,7 @@
 
 require 'fileutils'
 require 'securerandom'
+require_relative '../mariadb/unit'
 require_relative '../mariadb/server'
 require_relative '../mariadb/session'
 require_relative '../mariadb/sql'
@@ -124,7 +125,7 @@ module PuppetX
         end
 
         def systemctl(verb)
-          result = Command.run('systemctl', verb, @config.service, timeout: Duration::LONGEST)
+          result = Unit.new(@config.service).control(verb, timeout: Duration::LONGEST)
           return if result.ok?
 
           raise AdvisedError.new("cannot #{verb} the database server", "see 'journalctl -u #{@config.service}'")

@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../mariadb/unit'
 require_relative '../system/command'
 require_relative '../system/disk'
 require_relative '../system/kernel_files'
@@ -44,7 +45,7 @@ module PuppetX
         end
 
         def with_slices(name)
-          lines = Command.run('systemctl', 'show', "--property=#{PROPERTIES.join(',')}", '--', name).out
+          lines = Unit.systemctl('show', "--property=#{PROPERTIES.join(',')}", '--', name).out
           unit = PROPERTIES.to_h { |property| [property, lines[/^#{property}=(.+)/, 1]] }
           slice = unit['Slice']
           slice ? [unit, *with_slices(slice)] : [unit]

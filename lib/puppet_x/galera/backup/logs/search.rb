@@ -156,7 +156,8 @@ module PuppetX
           def problems(backup)
             tables = Omissions.list(backup.unreplicated)
             local = "has only #{backup.member}'s rows of tables that do not replicate: #{tables}" unless tables.empty?
-            [backup.problem && "#{backup.problem} in this backup", local].compact
+            fault = "#{backup.member} had the fault #{backup.fault} when it made this backup" if backup.fault
+            [backup.problem && "#{backup.problem} in this backup", local, fault].compact
           end
 
           def failed_rehearsals(backup, position)

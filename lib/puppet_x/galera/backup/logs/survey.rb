@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../../mariadb/unit'
 require_relative '../../system/command'
 require_relative '../archive'
 require_relative '../repository'
@@ -99,7 +100,7 @@ module PuppetX
 
           # The unit finds out whether another member is already at it.
           def start_backup
-            result = Command.run('systemctl', 'start', '--no-block', "galera-backup-#{@config.name}.service")
+            result = Unit.new("galera-backup-#{@config.name}.service").control('start', '--no-block')
             raise Error, "cannot start a backup: #{result.complaint}" unless result.ok?
           end
 

@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../../mariadb/unit'
 require_relative '../../system/command'
 require_relative '../config'
 require_relative '../repository'
@@ -76,7 +77,7 @@ module PuppetX
           end
 
           def stop_server
-            result = Command.run('systemctl', 'stop', '--no-block', @config.service)
+            result = Unit.new(@config.service).control('stop', '--no-block')
             raise Error, "cannot stop #{@config.service} after a promotion: #{result.complaint}" unless result.ok?
           end
         end

@@ -33,7 +33,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     option '--until TIME' do
       summary "End the maintenance at this local time, such as '2027-01-31 18:00'."
     end
-    shared_options :allow_read_only, :yes
+    shared_options :allow_read_only, :force, :yes
     option '--timeout TIME' do
       summary 'How long to wait for the member, such as 90s; 0 not to wait. Default: 30m.'
     end

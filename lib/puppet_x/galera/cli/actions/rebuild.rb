@@ -30,7 +30,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     option '--cancel' do
       summary 'End a rebuild that has not begun to replace the data.'
     end
-    shared_options :yes
+    shared_options :force, :yes
     option '--timeout TIME' do
       summary 'How long to wait, such as 2h; 0 not to wait. Default: 30m.'
     end

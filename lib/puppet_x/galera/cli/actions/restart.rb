@@ -27,7 +27,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     option '--cancel' do
       summary 'End a rolling restart that is under way, and call off the reboots that galera::reboot has asked for.'
     end
-    shared_options :allow_read_only, :yes
+    shared_options :allow_read_only, :force, :yes
     option '--timeout TIME' do
       summary 'How long to wait for each member, such as 90s; 0 not to wait. Default: 30m.'
     end

@@ -4,6 +4,7 @@ require 'spec_helper'
 require 'puppet_x/galera/backup/config'
 require 'puppet_x/galera/backup/eligibility'
 require 'puppet_x/galera/mariadb/server'
+require_relative '../../../../support/recorded_reports'
 
 # The server is a fake, the files are real.
 RSpec.describe PuppetX::Galera::Backup::Eligibility do
@@ -27,6 +28,18 @@ RSpec.describe PuppetX::Galera::Backup::Eligibility do
     expect(delays.last).to be > delays.first
   end
 
+  it 'follows the duties that its watcher reports' do
+    stub_const('PuppetX::Galera::WatcherReport::DIRECTORY', directory)
+    report = lambda { |code|
+      File.write("#{directory}/member.status", RecordedReports.read('11.8', code)[0][:details].to_json)
+    }
+    report.call('comparison_failed')
+    expect(eligibility).to have_attributes(check: status, fault: 'comparison_failed',
+                                           delay: be > described_class::WRITER_DELAY)
+    report.call('accounts_lost')
+    expect { eligibility.check }.to raise_error(galera::Backup::Ineligible, /accounts_lost/)
+  end
+
   def self.plan(seen, shared)
     variables = { 'host' => 'one', 'seen' => seen, 'the_outlook' => { 'shared' => shared } }
     { 'galera/member.json' => JSON.generate(
@@ -42,8 +55,8 @@ RSpec.describe PuppetX::Galera::Backup::Eligibility do
                                    /other rows/],
     'ran without Galera' => [{ 'galera-ran-outside' => '' }, /other rows/],
     'has reported rows of its own' => [plan({ 'has_own_rows' => true, 'shared' => missed }, 'one' => missed),
-                                       /other rows/],
-    'has just learned that it missed a start' => [plan({}, 'one' => missed), /other rows/],
+                                       /own_rows/],
+    'has just learned that it missed a start' => [plan({}, 'one' => missed), /own_rows/],
     'missed a start without rows of its own' => [plan({ 'shared' => missed }, 'one' => missed), nil],
     'knows that another one missed a start' => [plan({}, 'two' => missed), nil]
   }.each do |situation, (files, refusal)|

@@ -178,9 +178,9 @@ RSpec.describe PuppetX::Galera::ClusterStatus do
         allow(galera::Server).to receive(:new).and_return(fake_server)
       end
 
-      def watcher_reports(health, age: 0, **seen)
+      def watcher_reports(health, age: 0, codes: [], **seen)
         path = File.join(Puppet[:statedir], 'one.status')
-        File.write(path, JSON.generate(cluster: 'c1', health: health, seen: seen))
+        File.write(path, JSON.generate(cluster: 'c1', health: health, codes: codes, seen: seen))
         FileUtils.touch(path, mtime: Time.now - age)
       end
 
@@ -218,7 +218,7 @@ RSpec.describe PuppetX::Galera::ClusterStatus do
       end
 
       it 'needs no orchestrator to know that clients are refused' do
-        watcher_reports('', client: 'refused', client_reason: 'init_connect fails')
+        watcher_reports('', codes: ['clients_refused'], client_reason: 'init_connect fails')
         expect(described_class.table(status)).to include('c1: degraded', 'init_connect fails')
       end
     end

@@ -1,0 +1,93 @@
+#include "watch/duties/conditions.h"
+
+#include <algorithm>
+
+namespace plan::watch {
+namespace {
+
+// Lag alone limits no duty: during a long schema change all members lag. plans/cluster/health.plan has the same limits.
+constexpr std::int64_t kMaxLagSeconds = 20;
+constexpr std::int64_t kMaxDesyncedLagSeconds = 60;
+constexpr std::int64_t kMaxDesyncedSeconds = 300;
+// Each restart of a member makes another one a donor for a moment. Load balancers should leave that one its clients.
+constexpr std::int64_t kBriefDonorSeconds = 15;
+
+boost::json::value field_of(const boost::json::value& value, std::string_view name) {
+  const auto* field = value.is_object() ? value.get_object().if_contains(name) : nullptr;
+  return field == nullptr ? nullptr : *field;
+}
+
+// lib/puppet_x/galera/comparison/findings.rb writes the file.
+bool has_findings(const Seen& seen) {
+  const auto* file = seen.work.if_contains("findings");
+  const auto tables = file == nullptr ? nullptr : field_of(*file, "tables");
+  return tables.is_array() && std::ranges::any_of(tables.get_array(), [](const auto& table) {
+           return field_of(table, "replicated") != false && field_of(table, "everywhere") != true;
+         });
+}
+
+void detect_in_data(const Seen& seen, Conditions& found) {
+  const auto verdict_or = [&](const char* code, bool evidence) {
+    const auto verdict = seen.verdicts.find(code);
+    return verdict == seen.verdicts.end() ? evidence : verdict->second;
+  };
+  found.accounts_lost = seen.probed.accounts_lost;
+  found.own_rows = verdict_or("own_rows", false);
+  found.comparison_failed = verdict_or("comparison_failed", has_findings(seen));
+  found.comparison_due = verdict_or("comparison_due", seen.history.replication_was_off);
+}
+
+void detect_in_primary(const Seen& seen, const AvailabilityRules& rules, Conditions& found) {
+  const std::int64_t lag = seen.replication.value_or(Replication{}).lag_seconds;
+  const bool brief = seen.replication && seen.replication->desynced_seconds < kBriefDonorSeconds;
+  found.donor = seen.answer.local_state == "Donor/Desynced";
+  found.brief_donor = found.donor && !rules.when_donor && brief;
+  found.long_donor = found.donor && !rules.when_donor && !brief;
+  found.desynced_and_behind = found.donor && lag >= kMaxDesyncedLagSeconds;
+  found.stays_desynced =
+      found.desynced_and_behind || (seen.replication && seen.replication->desynced_seconds >= kMaxDesyncedSeconds);
+  found.disk_full_and_behind = found.disk_full && lag >= kMaxLagSeconds;
+  // The writer receives no write sets, so it shows no lag when it is stuck.
+  found.stalled = seen.writes_stalled;
+  found.stalled_here = found.stalled && (found.donor || found.disk_full);
+  found.rejects_queries = seen.answer.rejects_queries;
+  found.refuses_clients = seen.probed.client.verdict == Verdict::refused;
+  found.read_only = seen.answer.read_only.value_or(true);
+  found.read_only_withdrawn = found.read_only && !rules.when_read_only;
+}
+
+}  // namespace
+
+bool is_replication_off(const Answer& answer) {
+  const auto setting = answer.settings.find("wsrep_on");
+  return answer.cluster_status == "Primary" && setting != answer.settings.end() && setting->second == "OFF";
+}
+
+Conditions detect(const Seen& seen, const Circumstances& circumstances) {
+  const Answer& answer = seen.answer;
+  Conditions found{.disabled = circumstances.disabled,
+                   .drained = circumstances.drained,
+                   .reserve = circumstances.rules.reserve_writer,
+                   .full = answer.connections_full,
+                   .stays_full = seen.history.stays_full,
+                   .disk_full = seen.full_disk.has_value(),
+                   .disk_slow = seen.slow_disk};
+  detect_in_data(seen, found);
+  if (answer.sql == Sql::denied) {
+    found.denies_everybody = answer.no_accounts;
+    found.unchecked = !answer.no_accounts;
+  } else if (answer.sql != Sql::ok) {
+    // The watcher cannot log in to a full server, so only the election's own connection knows more.
+    found.no_answer = !found.full;
+  } else if (is_replication_off(answer)) {
+    found.replication_off = true;
+  } else if (answer.cluster_status == "Primary" &&
+             (answer.local_state == "Synced" || answer.local_state == "Donor/Desynced")) {
+    detect_in_primary(seen, circumstances.rules, found);
+  } else {
+    found.not_synced = true;
+  }
+  return found;
+}
+
+}  // namespace plan::watch

@@ -1,0 +1,61 @@
+// Detects the conditions that the table of duties has rows for.
+#pragma once
+
+#include "watch/seen.h"
+
+namespace plan::watch {
+
+struct AvailabilityRules {
+  bool when_donor = false;     // clustercheck's AVAILABLE_WHEN_DONOR
+  bool when_read_only = true;  // its AVAILABLE_WHEN_READONLY
+  bool reserve_writer = false;
+};
+
+// What does not come from the server
+struct Circumstances {
+  AvailabilityRules rules = {};
+  bool disabled = false;
+  bool drained = false;
+};
+
+struct Conditions {
+  bool disabled = false;
+  bool drained = false;
+  bool reserve = false;
+
+  bool denies_everybody = false;
+  bool unchecked = false;  // it denies only the watcher, as far as that knows
+  bool no_answer = false;
+  bool full = false;
+  bool stays_full = false;
+  bool rejects_queries = false;
+  bool refuses_clients = false;
+  bool read_only = false;
+  bool read_only_withdrawn = false;  // by the rules
+
+  bool replication_off = false;
+  bool not_synced = false;
+  bool donor = false;  // or desynced; the next two apply only if the rules withdraw donors
+  bool brief_donor = false;
+  bool long_donor = false;
+  bool stays_desynced = false;
+  bool desynced_and_behind = false;
+  bool stalled = false;
+  bool stalled_here = false;  // the cause is on this member
+
+  bool disk_full = false;
+  bool disk_full_and_behind = false;
+  bool disk_slow = false;
+
+  bool accounts_lost = false;
+  bool own_rows = false;
+  bool comparison_failed = false;
+  bool comparison_due = false;
+};
+
+[[nodiscard]] Conditions detect(const Seen& seen, const Circumstances& circumstances);
+
+// A server that runs without Galera has wsrep_on = OFF, too, but is not Primary.
+[[nodiscard]] bool is_replication_off(const Answer& answer);
+
+}  // namespace plan::watch

@@ -1,0 +1,208 @@
+#include "watch/writer/elector.h"
+
+#include <array>
+#include <utility>
+
+#include "transport/plain_http.h"
+
+namespace plan::watch {
+namespace {
+
+constexpr std::chrono::milliseconds kPeriod{250};
+constexpr std::chrono::milliseconds kUrgentPeriod{50};  // while clients wait
+constexpr std::chrono::milliseconds kMemberTimeout{500};
+constexpr std::chrono::seconds kUntilFailure{10};  // writes wait for seconds whenever a member fails
+constexpr int kMaxWrites = 3;                      // in one step; the first creates the table and then claims the row
+constexpr std::array kReaderStates{"/closed", "/keep", "/last/keep", "/open"};
+
+bool confirms_writer(const std::string& url) {
+  return transport::answers_ok(url + std::string(Elector::kMembersPath), kMemberTimeout);
+}
+
+// The member's state may be newer than its last step.
+Role current(std::optional<Role> role, Fitness fitness) {
+  return role && fitness != Fitness::unfit ? *role : Role::other;
+}
+
+}  // namespace
+
+Elector::Elector(std::uint16_t health_port, std::chrono::seconds handover_timeout, const std::string& cards,
+                 const std::string& runs)
+    : table_(health_port, cards),
+      term_(runs + "/writer-term", [this](const std::string& statements) { return table_.run(statements); }),
+      election_(
+          handover_timeout,
+          {confirms_writer, [this] { return table_.has_local_writes(); }, [this] { return term_.sessions().is_calm(); },
+           [this](bool cut) { return cut ? term_.sessions().close_all() : term_.sessions().close_idle(); }}) {}
+
+Elector::~Elector() { stop(); }
+
+void Elector::start(std::function<Member()> member) {
+  thread_ = std::thread([this, member = std::move(member)] { run(member); });
+}
+
+void Elector::stop() {
+  {
+    const std::lock_guard lock(mutex_);
+    stopping_ = true;
+  }
+  wakeup_.notify_one();
+  if (thread_.joinable()) thread_.join();
+}
+
+void Elector::activate() {
+  if (!std::exchange(active_, true)) wakeup_.notify_one();
+}
+
+bool Elector::is_active() const {
+  const std::lock_guard lock(mutex_);
+  return active_;
+}
+
+void Elector::record_check(const std::string& peer, const std::optional<ProxyCheck>& proxy) {
+  const std::lock_guard lock(mutex_);
+  const auto now = Clock::now();
+  pace_.record(now);
+  if (proxy) {
+    proxies_.record(peer, *proxy, now);
+  } else {
+    other_pace_.record(now);
+  }
+  activate();
+}
+
+Election::Input Elector::checks() const {
+  const auto now = Clock::now();
+  Election::Input input{.row = {}, .self = {}, .checked = pace_.at(now), .proxies = proxies_.view(now)};
+  input.only_proxies = input.proxies.any() && other_pace_.at(now) != Checked::steadily;
+  input.proxies.cut_off &= input.only_proxies;
+  if (input.proxies.cut_off) input.checked = Checked::never;
+  return input;
+}
+
+std::string Elector::proxy_state(const Member& member) const {
+  if (member.fitness == Fitness::unknown) return "unknown";
+  const std::string readers = kReaderStates.at(static_cast<std::size_t>(member.readers));
+  const bool has_left = member.fitness == Fitness::leaving && role_ != Role::writer && role_ != Role::leaving;
+  if (member.fitness == Fitness::unfit || has_left) return "unfit" + readers;
+  if (!role_ || !error_.empty() || Clock::now() > stepped_ + kUntilFailure) return "unknown";
+  if (role_ == Role::writer) return "writer" + readers;
+  if (role_ == Role::claiming) return "claiming" + readers;
+  if (role_ == Role::leaving) return "leaving/keep";
+  return "standby" + readers;
+}
+
+Availability Elector::answer_load_balancer(const Member& member, const Availability& general) const {
+  const std::lock_guard lock(mutex_);
+  const Role role = current(role_, member.fitness);
+  Availability answer = general;
+  if (role == Role::writer) {
+    answer = {true, "Galera cluster node is the writer."};
+  } else if (role != Role::other || general.cause == "draining") {
+    answer = {false, "Galera cluster node is handing over."};
+  } else if (general.available) {
+    answer = {false, role_ ? "Galera cluster node is not the writer." : "The writer is not known yet. Ask again."};
+  }
+  answer.state = proxy_state(member);
+  return answer;
+}
+
+Availability Elector::answer_name() const {
+  const std::lock_guard lock(mutex_);
+  return {!writer_name_.empty(), writer_name_};
+}
+
+Availability Elector::answer_member(Fitness fitness) {
+  const std::lock_guard lock(mutex_);
+  activate();
+  const Role role = current(role_, fitness);
+  // Proxies keep a writer that cannot be checked by themselves, and a forced switchover must be able to move it.
+  const bool abstains = fitness == Fitness::unknown && checks().only_proxies;
+  const bool holds = !abstains && (role == Role::claiming || role == Role::writer || role == Role::leaving);
+  return {holds, holds ? "Confirmed." : "Not confirmed."};
+}
+
+WriterReport Elector::report(Fitness fitness) const {
+  const std::lock_guard lock(mutex_);
+  if (!role_) return {};
+  const Role role = current(role_, fitness);
+  const bool checked = pace_.at(Clock::now()) != Checked::never;
+  const char* other =
+      fitness == Fitness::fit && checks().checked != Checked::never && error_.empty() ? "candidate" : "ineligible";
+  const char* holder = role == Role::writer ? "writer" : "leaving";
+  return {role == Role::writer || role == Role::leaving ? holder : other,
+          checked,
+          writer_is_unreachable_,
+          error_,
+          proxies_.report(Clock::now()),
+          awaited_};
+}
+
+void Elector::run(const std::function<Member()>& member) {
+  std::unique_lock lock(mutex_);
+  wakeup_.wait(lock, [this] { return active_ || stopping_; });
+  while (!stopping_) {
+    const auto began = Clock::now();
+    const Election::Input input = checks();
+    lock.unlock();
+    const Status outcome = step(member(), input);
+    lock.lock();
+    publish(outcome);
+    const bool no_route = input.proxies.any() && !input.proxies.route_here && !input.proxies.route_elsewhere;
+    const bool urgent = outcome && (role_ == Role::leaving || (no_route && role_ != Role::writer));
+    wakeup_.wait_until(lock, began + (urgent ? kUrgentPeriod : kPeriod), [this] { return stopping_; });
+  }
+}
+
+// After a write it reads again, so that the health port shows the result at once.
+Status Elector::step(const Member& member, Election::Input input) {
+  holder_.clear();
+  term_.prepare(member.seen ? member.seen->pid : 0, input.proxies);
+  // An unfit writer still closes its sessions when it has a successor.
+  const bool has_sessions = term_.is_open() && member.seen && member.seen->answer.cluster_status == "Primary";
+  if (member.fitness == Fitness::unknown || (member.fitness == Fitness::unfit && !has_sessions)) {
+    election_.step_without_row(input.proxies.route_elsewhere ? Fitness::unfit : member.fitness);
+    return Done{};
+  }
+  input.fitness = member.fitness;
+  for (int writes = 0; writes < kMaxWrites; ++writes) {
+    const auto self = table_.open(*member.seen);
+    const auto row = self ? table_.read() : Result<WriterRow>(self.error());
+    if (!row) {
+      election_.step_without_row(row.error().code == WriterTable::kNotServing ? Fitness::unfit : member.fitness);
+      return row.error();
+    }
+    holder_ = row->writer.member;
+    input.row = *row;
+    input.writer_has_left = table_.has_left(row->writer.node);
+    input.self = *self;
+    const auto wanted = election_.step(input, Clock::now());
+    term_.follow(election_, input, wanted);
+    if (!wanted) break;
+    if (auto written = table_.replace(*wanted); !written) return written;
+  }
+  return Done{};
+}
+
+void Elector::publish(const Status& outcome) {
+  const bool was_writer = std::exchange(role_, election_.role()) == Role::writer;
+  if (was_writer != (role_ == Role::writer)) {
+    say(Level::info, was_writer ? "this member is no longer the writer" : "this member is the writer");
+  }
+  stepped_ = Clock::now();
+  writer_name_ = holder_;
+  awaited_ = term_.awaited();
+  writer_is_unreachable_ = election_.writer_is_unreachable();
+  if (outcome) {
+    failing_since_.reset();
+    failure_.over();
+    error_.clear();
+    return;
+  }
+  failing_since_ = failing_since_.value_or(Clock::now());
+  if (Clock::now() < *failing_since_ + kUntilFailure) return;
+  error_ = printable(outcome.error().message);
+  failure_.say(Level::warning, "cannot use mysql.galera_writer: ", outcome.error());
+}
+
+}  // namespace plan::watch

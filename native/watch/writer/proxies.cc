@@ -1,0 +1,79 @@
+#include "watch/writer/proxies.h"
+
+#include <algorithm>
+
+namespace plan::watch {
+namespace {
+
+// HAProxy writes "-" for a variable without a value.
+std::string query_value(std::string_view query, const std::string& name) {
+  constexpr std::size_t kMaxLength = 128;
+  const std::string all = "&" + std::string(query) + "&";
+  const auto found = all.find("&" + name + "=");
+  if (found == std::string::npos) return "";
+  const auto begin = found + name.size() + 2;
+  const std::string value = all.substr(begin, std::min(all.find_first_of("&\"\\", begin) - begin, kMaxLength));
+  return value == "-" ? "" : printable(value);
+}
+
+}  // namespace
+
+std::optional<ProxyCheck> parse_proxy_check(std::string_view query) {
+  ProxyCheck check{query_value(query, "proxy")};
+  if (check.name.empty()) return std::nullopt;
+  check.member = query_value(query, "member");
+  check.route = query_value(query, "route");
+  check.reaches = query_value(query, "reaches") != "0";
+  check.falls_back = query_value(query, "confirmed") == "0";
+  check.removed = query_value(query, "removed") == "1";
+  check.knows_last = query_value(query, "last") == "1";
+  return check;
+}
+
+void Proxies::record(const std::string& address, const ProxyCheck& check, Time now) {
+  if (check.removed) {
+    std::erase_if(proxies_, [&](const auto& one) { return one.first == check.name && one.second.address == address; });
+    return;
+  }
+  if (proxies_.size() >= kMaxProxies && !proxies_.contains(check.name)) {
+    proxies_.erase(std::ranges::min_element(proxies_, {}, [](const auto& one) { return one.second.checked; }));
+  }
+  Proxy& proxy = proxies_.try_emplace(check.name, Proxy{address, check, now, now, now, now}).first->second;
+  proxy.address = address;
+  proxy.check = check;
+  proxy.checked = now;
+  if (check.reaches) proxy.reached = now;
+  if (!check.route.empty()) proxy.routed = now;
+  if (!check.falls_back) proxy.confirmed = now;
+}
+
+ProxyView Proxies::view(Time now) const {
+  ProxyView all{.all_have_route = true, .cut_off = true};
+  for (const auto& [name, proxy] : proxies_) {
+    if (now > proxy.checked + kRecent) continue;
+    all.addresses.insert(proxy.address);
+    if (proxy.check.reaches) all.cut_off = false;
+    if (proxy.check.route.empty()) {
+      all.all_have_route = false;
+    } else {
+      (proxy.check.route == proxy.check.member ? all.route_here : all.route_elsewhere) = true;
+    }
+  }
+  return all.any() ? all : ProxyView{};
+}
+
+ProxyReports Proxies::report(Time now) const {
+  ProxyReports all;
+  const auto lapsed = [now](Time last) { return now > last + kTolerance; };
+  for (const auto& [name, proxy] : proxies_) {
+    if (now > proxy.checked + kMemory) continue;
+    const char* state = "writer";
+    if (lapsed(proxy.confirmed)) state = "fallback";
+    if (lapsed(proxy.routed)) state = "no_writer";
+    if (lapsed(proxy.checked)) state = "silent";
+    all[name] = {state, proxy.checked <= proxy.reached + kTolerance};
+  }
+  return all;
+}
+
+}  // namespace plan::watch

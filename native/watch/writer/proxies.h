@@ -1,0 +1,63 @@
+// What each galera::haproxy reports of itself in the query of its health checks (templates/haproxy.cfg.epp).
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "watch/seen.h"
+
+namespace plan::watch {
+
+struct ProxyCheck {
+  std::string name;
+  std::string member = {};  // its name for this member
+  std::string route = {};   // its name for the member that gets new clients; empty: none
+  bool reaches = true;      // this member's client port
+  bool falls_back = false;  // no watcher confirms the route
+  bool removed = false;     // this is its last request
+  bool knows_last = false;  // one of 0.5.0 would have no reader left if all members were the last choice
+};
+
+// Nothing for the check of any other load balancer.
+[[nodiscard]] std::optional<ProxyCheck> parse_proxy_check(std::string_view query);
+
+// Of the proxies that check this member now
+struct ProxyView {
+  std::set<std::string> addresses = {};
+  bool all_have_route = false;
+  bool route_here = false;
+  bool route_elsewhere = false;
+  bool cut_off = false;  // none of them reaches this member's client port
+
+  [[nodiscard]] bool any() const { return !addresses.empty(); }
+};
+
+class Proxies {
+ public:
+  using Time = std::chrono::steady_clock::time_point;
+
+  static constexpr std::size_t kMaxProxies = 256;       // for one more, the one that has been silent longest is dropped
+  static constexpr std::chrono::seconds kRecent{5};     // of a check
+  static constexpr std::chrono::seconds kTolerance{8};  // a shorter fault is a handover or a restart
+  static constexpr std::chrono::hours kMemory{24};
+
+  void record(const std::string& address, const ProxyCheck& check, Time now);
+  [[nodiscard]] ProxyView view(Time now) const;
+  [[nodiscard]] ProxyReports report(Time now) const;
+
+ private:
+  struct Proxy {
+    std::string address;
+    ProxyCheck check;
+    Time checked, reached, routed, confirmed;  // when each was last true
+  };
+
+  std::map<std::string, Proxy> proxies_;
+};
+
+}  // namespace plan::watch

@@ -1,0 +1,46 @@
+# frozen_string_literal: true
+
+require 'json'
+require 'socket'
+require_relative '../support/certificates'
+
+# A fake of the orchestrator's route for one watcher. It keeps the last report.
+class FakeWatchRoute
+  attr_reader :report
+  attr_writer :verdicts
+
+  def initialize(directory)
+    @directory = directory
+    @report = { 'seen' => {}, 'details' => {}, 'gauges' => {}, 'work' => {} }
+    @verdicts = {}
+    Certificates.write(directory, 'localhost')
+    context = OpenSSL::SSL::SSLContext.new
+    context.ca_file = tls[:ca]
+    context.cert = OpenSSL::X509::Certificate.new(File.read(tls[:certificate]))
+    context.key = OpenSSL::PKey.read(File.read(tls[:private_key]))
+    @server = TCPServer.new('127.0.0.1', 0)
+    Thread.new { loop { Thread.new(@server.accept) { |peer| serve(OpenSSL::SSL::SSLSocket.new(peer, context)) } } }
+  end
+
+  def url
+    "https://localhost:#{@server.addr[1]}"
+  end
+
+  def tls
+    { certificate: 'certs/localhost.pem', private_key: 'private_keys/localhost.pem', ca: 'certs/ca.pem' }
+      .transform_values { |name| File.join(@directory, name) }
+  end
+
+  private
+
+  def serve(peer)
+    peer.accept
+    while (header = peer.gets("\r\n\r\n"))
+      @report = JSON.parse(peer.read(header[/^content-length: (\d+)/i, 1].to_i)).slice(*@report.keys)
+      body = JSON.generate(protocol: 1, known: '1', verdicts: @verdicts)
+      peer.write("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: #{body.size}\r\n\r\n#{body}")
+    end
+  rescue OpenSSL::SSL::SSLError, Errno::ECONNRESET, Errno::EPIPE
+    peer.to_io.close # the watcher has ended
+  end
+end

@@ -1,0 +1,181 @@
+# frozen_string_literal: true
+
+# How to give real servers each fault. Each block runs in a Recorder, and all but the last leave a whole cluster.
+module Provocations
+  CLIENTS = {
+    'settings' => lambda {
+      record('healthy', all) { |now| now['cluster_size'] == 3 }
+      with('wsrep_reject_queries', 'ALL') { record('queries_rejected') }
+      with('init_connect', "'SET typo = 1'") { record('clients_refused') }
+      with('init_connect', "'DELETE FROM shop.t'") do
+        record('clients_unproven') do |now|
+          now['client_cause'] == 'privileges'
+        end
+      end
+      with('max_connect_errors', 100) { record('hosts_can_be_blocked') { |now| now['settings'].value?('100') } }
+      with('read_only', 'ON') { record('read_only') }
+      with('read_only', 'ON', all) { record('all_read_only', all) { |now| now['read_only'] } }
+      with('init_connect', "'DO SLEEP(20)'", all) do
+        record('no_member_proven', all) do |now|
+          now['client_cause'] == 'slow'
+        end
+      end
+    },
+    'health_port' => lambda {
+      with_file('tmp/clustercheck.disabled') { record('member_disabled') }
+      with_file('tmp/clustercheck.disabled', all) do
+        record('no_health_port_available', all) { |now| now['health_port'] == 'disabled' }
+      end
+      db3.watch(db1.health_port)
+      record('health_port_failing') { |now| now['health_port'] == 'closed' && now['client'] == 'served' }
+      db3.watch
+    },
+    'connections' => lambda {
+      with('max_connections', 10) do
+        clients = Array.new(14) { db3.session('DO 1', '--user=app') }
+        record('connections_full') { |now| now['duties'].any? }
+        clients.each(&:close)
+      end
+    },
+    'writer' => lambda {
+      checked_by_proxy('proxy=proxy1&reaches=0&route=db1') do
+        record('client_port_unreachable') { |now| now.dig('proxies', 'proxy1', 'reaches') == false }
+        record('no_writer', all) { |now| now['writer'] == 'ineligible' }
+      end
+      all.each(&:watch).each { |one| one.await { |now| !now['writer'] && now['client'] == 'served' } }
+      checked_by_proxy do
+        with('read_only', 'ON', [db2, db3]) do
+          [db2, db3].each { |one| one.await { |now| now['read_only'] } }
+          db1.await { |now| now['writer'] == 'writer' }
+        end
+        with('max_connections', 10, db1) do
+          sessions = Array.new(14) { write_rows(1) }
+          record('writer_full', db1) { |now| now['writes_stalled'] && now['connections_full'] }
+          sessions.each(&:close)
+        end
+      end
+      all.each(&:watch).each { |one| one.await { |now| !now['writer'] } }
+    },
+    'locks' => lambda {
+      sessions = [lock(db3, 'LOCK TABLES shop.t WRITE'), write_rows]
+      record('writes_stalled')
+      record('member_behind') { |now| now['lag_seconds'] >= 20 }
+      record('flow_control', all) { |now| now['paused_percent'] >= 95 }
+      sessions.each(&:close)
+      sessions = [lock(db3, 'FLUSH TABLES WITH READ LOCK'), write_rows]
+      record('member_desynced')
+      sessions.each(&:close)
+    }
+  }.freeze
+
+  MACHINE = {
+    'room' => lambda {
+      filler = db3.path('logs/filler')
+      File.write(filler, 'x' * 60 * 1024 * 1024)
+      record('disk_low') { |now| now['low_disk'] }
+      File.write(filler, 'x' * 63 * 1024 * 1024)
+      record('disk_full')
+      File.delete(filler)
+      db3.await { |now| !now['low_disk'] }
+    },
+    'hanging_disk' => lambda {
+      begin
+        system('fsfreeze', '--freeze', db3.path('disk'), exception: true)
+        session = write_rows
+        record('disk_slow')
+      ensure
+        system('fsfreeze', '--unfreeze', db3.path('disk'), exception: true)
+      end
+      session.close
+    },
+    'stops' => lambda {
+      with_file('disabled.lock') { record('agent_disabled') { |now| now['agent'] == 'disabled' } }
+      db3.frozen { record('member_hangs') { |now| now['sql'] == 'silent' && now['agent'] == 'idle' } }
+      db3.await { |now| now['client'] == 'served' }
+      db3.stop('TERM')
+      record('member_stopped_by_hand') { |now| now['agent'] == 'idle' }
+      3.times { db3.start.then { db3.stop('KILL') } }
+      record('member_down')
+      record('member_crashes') { |now| now['crashes'] == 3 }
+      with_file('disabled.lock') { record('member_needs_agent') { |now| now['agent'] == 'disabled' } }
+      3.times { db3.launch('--wsrep-provider=/missing.so').then { db3.stop } }
+      record('start_failing') { |now| now['failed_starts'] == 3 }
+      db3.start
+      db3.watch
+      db3.await { |now| !now['crashes'] }
+    },
+    'transfers' => lambda {
+      db3.stop('TERM')
+      File.delete(db3.path('disk/data/grastate.dat'))
+      with('wsrep_desync', 'ON', [db1, db2]) do
+        [false, true].each do |hangs|
+          db3.launch
+          db3.await { |now| now['task'] == 'transfer' }
+          db3.frozen { record('work_stalled') { |now| now['idle_seconds'].to_i >= 120 } } if hangs
+          db3.stop('KILL')
+        end
+        record('transfer_failing') { |now| now['failed_transfers'] == 2 }
+      end
+      db3.start
+    }
+  }.freeze
+
+  DATA = {
+    'replication' => lambda {
+      with('wsrep_on', 'OFF') { record('replication_off') }
+      record('comparison_due') { |now| now['codes'] == ['comparison_due'] && now['client'] == 'served' }
+      File.delete(db3.path('cards/replication-was-off'))
+      db3.verdicts = { own_rows: true }
+      record('own_rows') { |now| now['codes'] == ['own_rows'] }
+      db3.verdicts = {}
+    },
+    'comparisons' => lambda {
+      { 'comparison_failed' => 'InnoDB', 'unreplicated_tables' => 'MyISAM' }.each do |code, engine|
+        db3.sql("CREATE OR REPLACE TABLE shop.own (id SERIAL) ENGINE = #{engine}")
+        db3.sql('SET wsrep_on = OFF; INSERT INTO shop.own VALUES (1)')
+        compare
+        record(code) { |now| now.dig('findings', 'tables', 0, 'replicated') == (engine == 'InnoDB') }
+      end
+      db3.sql('DROP TABLE shop.own')
+      compare
+    },
+    'events' => lambda {
+      db1.sql('CREATE EVENT shop.e ON SCHEDULE EVERY 1 DAY DO DO 1')
+      record('event_on_none', all) { |now| now['events'].to_h.any? }
+      db2.sql('SET wsrep_on = OFF; ALTER EVENT shop.e ENABLE')
+      with('event_scheduler', 'ON', all) do
+        record('event_on_several', [db1, db2]) do |now|
+          now['events'].value?('runs')
+        end
+      end
+      db1.sql('DROP EVENT shop.e')
+    },
+    'accounts' => lambda {
+      before = db3.await { |now| now['sum_of_db'] }.dig('gauges', 'sum_of_db')
+      db3.sql('SET wsrep_on = OFF; GRANT SELECT ON other.* TO app')
+      db3.await { |now| ![nil, before].include?(now['sum_of_db']) }
+      record('accounts_differ', all) { |now| now['sums_to'] == now['seqno'] }
+      root = lock(db3, 'SET wsrep_on = OFF; CREATE TEMPORARY TABLE mysql.kept SELECT * FROM mysql.global_priv')
+      root.puts('ALTER USER root@localhost ACCOUNT LOCK; DROP USER galera_watch@localhost; KILL USER galera_watch;')
+      record('watcher_denied') { |now| now['sql'] == 'denied' }
+      restore = 'REPLACE mysql.global_priv SELECT * FROM mysql.kept; FLUSH PRIVILEGES; SELECT 1;'
+      root.puts(restore).then { root.readline }
+      db3.watch
+      db3.await { |now| now['client'] == 'served' }
+      root.puts('DELETE FROM mysql.global_priv;')
+      record('accounts_lost')
+      root.puts(restore).then { root.close }
+    },
+    'split' => lambda {
+      db3.stop('TERM')
+      db3.start('--loose-plugin-wsrep-provider=OFF') # it makes wsrep_provider_options read-only
+      db3.sql("SET GLOBAL wsrep_provider_options = 'gmcast.isolate=1'")
+      db3.await { |now| now['cluster_status'] == 'non-Primary' }
+      db3.sql("SET GLOBAL wsrep_provider_options = 'pc.bootstrap=1'")
+      record('members_apart') { |now| now['client'] == 'served' }
+      record('two_primaries', all) { |now| now['components'].last['members'].size < 3 }
+    }
+  }.freeze
+
+  ALL = CLIENTS.merge(MACHINE, DATA).freeze
+end

@@ -1,0 +1,103 @@
+# frozen_string_literal: true
+
+require 'net/http'
+require 'puppet'
+require_relative '../../lib/puppet_x/galera/comparison/comparison'
+require_relative '../../lib/puppet_x/galera/comparison/findings'
+require_relative '../../lib/puppet_x/galera/mariadb/server'
+require_relative 'provocations'
+require_relative 'watched_server'
+
+# Runs Provocations on three WatchedServers, and writes the reports that they pick to a folder for MariaDB's series.
+class Recorder
+  attr_reader :db1, :db2, :db3
+
+  def initialize(folder)
+    @folder = File.join(folder, `mariadbd --version`[/Ver (\d+\.\d+)/, 1])
+    FileUtils.mkdir_p([@folder, WatchedServer::GROUPS, '/var/lib/galera-member', '/run/galera-watch'])
+    system('unshare', '--cgroup', 'mount', '-t', 'cgroup2', 'none', WatchedServer::GROUPS, exception: true)
+    @db1, @db2, @db3 = (1..3).map { |number| WatchedServer.new(number) }
+  end
+
+  def call(names)
+    form
+    (names.empty? ? Provocations::ALL.values : Provocations::ALL.fetch_values(*names)).each do |provocation|
+      all.each do |one|
+        one.await do |now|
+          now['client'] == 'served' && now['codes'].empty? && now['paused_percent'] < 50
+        end
+      end
+      instance_exec(&provocation)
+    end
+  ensure
+    all.each(&:remove)
+  end
+
+  private
+
+  def all
+    [db1, db2, db3]
+  end
+
+  def form
+    system('mariadb-install-db', '--no-defaults', *db1.options.first(2), '--skip-test-db', out: File::NULL,
+                                                                                           exception: true)
+    db1.start('--wsrep-new-cluster')
+    db1.sql('CREATE DATABASE shop; CREATE TABLE shop.t (id SERIAL); CREATE USER app; GRANT ALL ON shop.* TO app')
+    [db2, db3].each(&:start)
+  end
+
+  # Without a block, it waits for the watcher to name the code itself.
+  def record(code, servers = db3, &condition)
+    condition ||= ->(now) { now['codes'].include?(code) }
+    lines = Array(servers).map { |one| "#{JSON.generate('member' => one.name, **one.await(&condition))}\n" }
+    File.write(File.join(@folder, "#{code}.jsonl"), lines.join.gsub(/"boot_id":"[\h-]+"/, '"boot_id":"boot"'))
+    puts "#{File.basename(@folder)} #{code}"
+  end
+
+  def with(name, value, servers = db3)
+    before = Array(servers).to_h do |one|
+      [one, one.sql("SELECT @@GLOBAL.#{name}; SET GLOBAL #{name} = #{value}").chomp]
+    end
+    yield
+    before.each { |one, old| one.sql("SET GLOBAL #{name} = #{old.match?(/\A\d+\z/) ? old : "'#{old}'"}") }
+  end
+
+  def with_file(name, servers = db3)
+    files = FileUtils.touch(Array(servers).map { |one| one.path(name) })
+    yield
+    FileUtils.rm(files)
+  end
+
+  def lock(server, statement)
+    server.session("#{statement}; SELECT 1").tap(&:readline)
+  end
+
+  def write_rows(count = 100)
+    db1.session((['INSERT INTO shop.t VALUES ()'] * count).join(";\n"), '--user=app')
+  end
+
+  def checked_by_proxy(query = '')
+    checks = Thread.new do
+      loop do
+        all.each { |one| Net::HTTP.start(one.address, one.health_port) { |http| http.get("/writer?#{query}") } }
+        sleep 0.5
+      end
+    end
+    yield
+    checks.kill.join
+  end
+
+  def compare
+    galera = PuppetX::Galera
+    id = SecureRandom.hex
+    all.map do |one|
+      Thread.new do
+        findings = galera::Comparison::Findings.new(directory: one.path('member/status'))
+        galera::Comparison.new(galera::Server.new(command: one), proc {
+                                                                 }, id: id, member: one.name, members: all.map(&:name))
+                          .call { |tally| findings.record(tally.findings_of(one.name), tally.pending) }
+      end
+    end.each(&:join)
+  end
+end

@@ -1,0 +1,143 @@
+# frozen_string_literal: true
+
+require 'fileutils'
+require 'forwardable'
+require 'open3'
+require 'securerandom'
+require 'timeout'
+require_relative 'fake_systemd'
+require_relative 'fake_watch_route'
+
+# A real Galera server with a real watcher, under tools/with-mariadb. Its systemd and its orchestrator are fakes.
+class WatchedServer
+  extend Forwardable
+
+  GROUPS = '/srv/groups'
+  OWN_FOLDERS = 'mount --bind "$0/member" /var/lib/galera-member && mount --bind "$0/tmp" /var/tmp && ' \
+                'mount -t tmpfs tmpfs /run/galera-watch && exec "$@"'
+
+  attr_reader :name, :address, :health_port
+
+  def_delegators :@route, :report, :verdicts=
+
+  def initialize(number)
+    @name = "db#{number}.example.com"
+    @address = "127.0.1.#{number}"
+    @health_port = 9200 + number
+    @unit = "galera-reports-#{SecureRandom.hex(4)}.service"
+    FileUtils.mkdir_p([*%w[disk logs member/status tmp cards].map { |one| path(one) }, "#{GROUPS}/#{@unit}"])
+    FileUtils.touch(path('member/released'))
+    system("cp --sparse=always /opt/rspec/blank.img #{path('image')} && mount #{path('image')} #{path('disk')} && " \
+           "mount -t tmpfs -o size=64m tmpfs #{path('logs')} && install -d -o mysql #{path('disk/data')}",
+           exception: true)
+    @systemd = FakeSystemd.new(path('bus'), @unit)
+    @route = FakeWatchRoute.new(path('ssl'))
+    watch
+  end
+
+  def path(file)
+    "/srv/#{name}/#{file}"
+  end
+
+  def options
+    %W[--user=mysql --datadir=#{path('disk/data')} --socket=/tmp/#{name}.sock --bind-address=#{address}
+       --innodb-log-file-size=16M --binlog-format=ROW --innodb-autoinc-lock-mode=2 --log-bin=#{path('logs/bin')}
+       --sync-binlog=1 --max-connect-errors=4294967295 --wsrep-on=ON --wsrep-node-name=#{name}
+       --wsrep-provider=/usr/lib/galera/libgalera_smm.so --wsrep-cluster-address=gcomm://127.0.1.1,127.0.1.2
+       --wsrep-node-address=#{address}
+       --wsrep-provider-options=gcache.size=16M;gmcast.listen_addr=tcp://#{address}:4567]
+  end
+
+  def launch(*more)
+    @pid = spawn('sh', '-c', 'echo 0 > "$0" && exec "$@"', "#{GROUPS}/#{@unit}/cgroup.procs",
+                 'mariadbd', '--no-defaults', *options, *more, %i[out err] => [path('server.log'), 'a'])
+    enter('activating', 'starting')
+  end
+
+  def start(*more)
+    launch(*more)
+    await { |now| now['local_state'] == 'Synced' }
+    enter('active', 'running')
+  end
+
+  def frozen
+    File.write("#{GROUPS}/#{@unit}/cgroup.freeze", '1')
+    yield
+    File.write("#{GROUPS}/#{@unit}/cgroup.freeze", '0')
+  end
+
+  # Without a signal, it waits for the server to end by itself.
+  def stop(signal = nil)
+    Process.kill(signal, @pid) if signal
+    _, status = Timeout.timeout(180) { Process.wait2(@pid) }
+    @pid = nil
+    status.success? ? enter('inactive', 'stopped') : enter('failed', 'failed')
+    kill_group
+    FileUtils.rm_f(Dir.glob(path('disk/data/*.pid'))) # nobody reaps the killed scripts of a transfer here
+  end
+
+  def sql(text, *login)
+    output, status = Open3.capture2e(*client, *login, '-e', text)
+    status.success? ? output : raise("#{name}: #{text}: #{output}")
+  end
+
+  # It stays open until the returned IO is closed.
+  def session(text, *login)
+    IO.popen([*client, *login, '--unbuffered', '--force', { err: [path('clients.log'), 'a'] }], 'r+')
+      .tap { |io| io.puts("#{text};") }
+  end
+
+  # Returns the first report whose fields the block accepts.
+  def await
+    now = nil
+    Timeout.timeout(200) { sleep 0.1 until yield fields_of(now = report) }
+    now
+  rescue Timeout::Error
+    raise "#{name} reports #{now}\n#{`tail -n 15 #{path('*.log')}`}"
+  end
+
+  def watch(port = health_port)
+    unwatch
+    File.write(path('cards/member.json'), JSON.generate(card))
+    @watcher = spawn({ 'DBUS_SYSTEM_BUS_ADDRESS' => "unix:path=#{path('bus')}" }, 'unshare', '--mount', 'sh', '-c',
+                     OWN_FOLDERS, path(''), 'build/release/bin/galera-watch', '--cards', path('cards'),
+                     '--health-port', port.to_s, %i[out err] => [path('watcher.log'), 'a'])
+  end
+
+  def remove
+    unwatch
+    kill_group
+    Dir.rmdir("#{GROUPS}/#{@unit}")
+  end
+
+  private
+
+  def fields_of(report)
+    { 'codes' => [] }.merge(report['work'].fetch('server', {}), *report.values_at('work', 'gauges', 'details', 'seen'))
+  end
+
+  def card
+    { process: { certname: name, resource: 'Galera::Host[member]' }, cluster: 'cluster_1', service: @unit,
+      orchestrator: @route.url, tls: @route.tls,
+      agent: { command: ['/bin/true'], run_lock: path('run.lock'), disabled_lock: path('disabled.lock'),
+               interval: 1800 } }
+  end
+
+  def client
+    ['mariadb', '--no-defaults', '--skip-ssl', '-BN', "--socket=/tmp/#{name}.sock"]
+  end
+
+  def enter(state, reported)
+    @systemd.change(state, @pid.to_i)
+    await { |now| now['server'] == reported }
+  end
+
+  def kill_group
+    File.write("#{GROUPS}/#{@unit}/cgroup.kill", '1')
+    Timeout.timeout(60) { sleep 0.1 until File.read("#{GROUPS}/#{@unit}/cgroup.events").include?('populated 0') }
+  end
+
+  def unwatch
+    Process.kill('TERM', @watcher) && Process.wait(@watcher) if @watcher
+  end
+end

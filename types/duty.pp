@@ -1,0 +1,2 @@
+# @summary Work for which the cluster chooses among its members (docs/duties.md)
+type Galera::Duty = Enum['writer', 'readers', 'donor', 'backup']
