@@ -9,6 +9,9 @@ RSpec.describe 'the table of checks' do
   sections = read['docs/checks.md'].scan(/^### (\w+)\n\n\*\*(\w+)\*\*(?: \(`(\w+)`\))?/)
   acceptable, required = %w[acceptable required].map { |kind| read["types/#{kind}_check.pp"].scan(/'(\w+)',/).flatten }
   db3 = FakeMembers::NAMES.last
+  # A second code in the same real report
+  companions = { 'member_behind' => 'writes_stalled', 'no_writer' => 'client_port_unreachable',
+                 'client_port_unreachable' => 'no_writer' }
 
   before(:all) { @daemon = ReusableDaemon.new }
   after(:all) { @daemon.stop }
@@ -33,14 +36,14 @@ RSpec.describe 'the table of checks' do
       alerts = cluster.alerts
       expect(alerts).to include(include('alertname' => alert, 'severity' => severity.downcase))
       expect(alerts.any? { |labels| labels['code'] == code }).to eq(generic)
-      # A real member that is behind stalls the writes.
-      expect(alerts).to all(include('severity' => 'warning')) if severity == 'Warning' && code != 'member_behind'
+      others = alerts.reject { |labels| labels['code'] && labels['code'] == companions[code] }
+      expect(others).to all(include('severity' => 'warning')) if severity == 'Warning'
     end
 
-    next unless acceptable.include?(code) && (!generic || %w[member_behind no_watcher no_writer].include?(code))
+    next unless acceptable.include?(code) && (!generic || %w[member_desynced no_watcher no_writer].include?(code))
 
     it "fires nothing if the site has accepted #{code}" do
-      codes = [code, *{ 'member_behind' => 'writes_stalled', 'no_writer' => 'client_port_unreachable' }[code]]
+      codes = [code, *companions[code]]
       cluster = CheckCases.stage(@daemon, code, accepted_checks: codes.map { |one| { code: one } })
       expect(cluster.members.overview).to include('health' => 'healthy', 'accepted' => include(include('code' => code)))
       expect(cluster.alerts).to eq([])

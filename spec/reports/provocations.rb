@@ -42,19 +42,17 @@ module Provocations
         record('client_port_unreachable') { |now| now.dig('proxies', 'proxy1', 'reaches') == false }
         record('no_writer', all) { |now| now['writer'] == 'ineligible' }
       end
-      all.each(&:watch).each { |one| one.await { |now| !now['writer'] && now['client'] == 'served' } }
       checked_by_proxy do
         with('read_only', 'ON', [db2, db3]) do
           [db2, db3].each { |one| one.await { |now| now['read_only'] } }
           db1.await { |now| now['writer'] == 'writer' }
         end
         with('max_connections', 10, db1) do
-          sessions = Array.new(14) { write_rows(1) }
+          sessions = [lock(db1, 'LOCK TABLES shop.t WRITE')] + Array.new(14) { write_rows(1) }
           record('writer_full', db1) { |now| now['writes_stalled'] && now['connections_full'] }
           sessions.each(&:close)
         end
       end
-      all.each(&:watch).each { |one| one.await { |now| !now['writer'] } }
     },
     'locks' => lambda {
       sessions = [lock(db3, 'LOCK TABLES shop.t WRITE'), write_rows]

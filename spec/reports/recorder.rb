@@ -86,6 +86,8 @@ class Recorder
     end
     yield
     checks.kill.join
+    all.each(&:unwatch).each(&:watch) # one that keeps running would draw the others into its election again
+    all.each { |one| one.await { |now| !now['writer'] && now['client'] == 'served' } }
   end
 
   def compare

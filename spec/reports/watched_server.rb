@@ -104,6 +104,11 @@ class WatchedServer
                      '--health-port', port.to_s, %i[out err] => [path('watcher.log'), 'a'])
   end
 
+  def unwatch
+    Process.kill('TERM', @watcher) && Process.wait(@watcher) if @watcher
+    @watcher = nil
+  end
+
   def remove
     unwatch
     kill_group
@@ -135,9 +140,5 @@ class WatchedServer
   def kill_group
     File.write("#{GROUPS}/#{@unit}/cgroup.kill", '1')
     Timeout.timeout(60) { sleep 0.1 until File.read("#{GROUPS}/#{@unit}/cgroup.events").include?('populated 0') }
-  end
-
-  def unwatch
-    Process.kill('TERM', @watcher) && Process.wait(@watcher) if @watcher
   end
 end

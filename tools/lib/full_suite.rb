@@ -24,8 +24,9 @@ module FullSuite
   MINUTES = {
     /sanitized_searches/ => 90,
     /sanitizers|--pairs|tag long|pause current/ => 30,
-    /outages --|record-reports|test-on|slow-recovery-and/ => 15,
-    /searches|upstream|ctest|-fails-\w+\z|second-site|one-of-each|restore-po|bucket_pause|differential|replica_cuts/ => 10,
+    /outages --|test-on|slow-recovery-and/ => 15,
+    /record-reports|searches|upstream|ctest/ => 10,
+    /-fails-\w+\z|second-site|one-of-each|restore-po|bucket_pause|differential|replica_cuts/ => 10,
     /\Atools|unfit-member|faults-and|turns-with|zones|upgrade|how-to|standby|keys-|site-[lrm]|-from-0|manifest-of|-outages|cluster-life/ => 5,
     // => 2
   }.freeze

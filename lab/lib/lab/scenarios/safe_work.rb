@@ -83,6 +83,7 @@ Lab::Scenario.define 'settings-lock-out', 'settings that lock clients out reach 
       expect_databases_untouched { run_together }
       expect_everywhere 'SELECT @@GLOBAL.wait_timeout', /\A28800\z/
     end
+    run_together # announces that the probes work again
     restarted = expect_taken_back('bind-address', '127.0.0.1')
     expect restarted.one?, "not one member was restarted, but #{restarted}"
 

@@ -63,7 +63,7 @@ Lab::Scenario.define 'dump-with-accounts', 'a dump of all databases takes the ac
   note await_status(/db1\S* has lost its accounts/, /db3\S* has lost its accounts/, /db3.*denies its watcher/)
   await_health_ports('/', %w[503 200 503])
   refusal = planned('rebuild', loader.certname, '--yes', exit_code: 1)
-  expect refusal.include?('must not be the donor'), "the rebuild of the only good member says: #{refusal}"
+  expect refusal.match?(/must not be the donor|may have the last copy/), "the rebuild of db2 says: #{refusal}"
 
   last.run('sh', '-c', 'systemctl stop mariadb && rm /var/lib/mysql/grastate.dat && systemctl start mariadb')
   as_root(last, 'SHOW GRANTS FOR app') # db1 used to be its first donor
