@@ -14,7 +14,7 @@ RSpec.describe 'the page of a cluster with several problems' do
     daemon.stop
   end
 
-  it 'begins with the worst severity, also if that is a notice, and joins equal notices' do
+  it 'begins with the worst severity, and joins equal entries' do
     cluster = StagedCluster.new(daemon)
     StagedCluster::ALL.each { |number| cluster.member(number).announce(certificate: { renew_from: 1, expires: 2 }) }
     cluster.see(1, rejects_queries: true)

@@ -47,6 +47,15 @@ RSpec.describe 'The type galera_observe' do
     end
   end
 
+  it "passes on the watcher's duties, and does without a damaged report" do
+    stub_const('PuppetX::Galera::WatcherReport::DIRECTORY', directory)
+    found = ['{"duties":{"donor":{"level":"last","code":"disk_full"}}}', '{"dut'].map do |text|
+      File.write(File.join(directory, 'member.status'), text)
+      resource(:galera_observe).plan_data['duties']
+    end
+    expect(found).to eq([{ 'donor' => { 'level' => 'last', 'code' => 'disk_full' } }, nil])
+  end
+
   it 'only looks unless it is told to hold' do
     status = apply(resource(:galera_observe))
     expect([status.changed, status.failed]).to eq([false, false])

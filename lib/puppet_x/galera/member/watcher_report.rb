@@ -15,6 +15,9 @@ module PuppetX
         Dir.glob(File.join(DIRECTORY, '*.status'))
            .select { |path| (Time.now - File.mtime(path)).abs <= MAX_AGE }
            .map { |path| JSON.parse(File.read(path, encoding: Encoding::UTF_8)) }
+      rescue JSON::ParserError, SystemCallError => e # a recovery must not depend on the watcher
+        Puppet.warning("cannot read the watcher's report in #{DIRECTORY} (#{e.class}); restart galera-watch")
+        []
       end
 
       def initialize(reports = self.class.all)
