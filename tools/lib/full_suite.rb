@@ -27,7 +27,8 @@ module FullSuite
     /outages --|test-on|slow-recovery-and/ => 15,
     /record-reports|searches|upstream|ctest/ => 10,
     /-fails-\w+\z|second-site|one-of-each|restore-po|bucket_pause|differential|replica_cuts/ => 10,
-    /\Atools|unfit-member|faults-and|turns-with|zones|upgrade|how-to|standby|keys-|site-[lrm]|-from-0|manifest-of|-outages|cluster-life/ => 5,
+    /\Atools|unfit-member|faults-and|turns-with|zones/ => 5,
+    /upgrade|how-to|standby|keys-|site-[lrm]|-from-0|manifest-of|-outages|cluster-life/ => 5,
     // => 2
   }.freeze
 
