@@ -43,6 +43,14 @@ RSpec.describe 'The reports of real watchers' do
     expect(entry('comparison_due')).to include('health' => 'degraded', 'next' => /galera compare/)
   end
 
+  it 'start the run for a restart at once, although the member does not serve' do
+    cluster.replay('replication_off')
+    cluster.members.request('restart_requests', task: 'restart', member: cluster.name(3))
+    expect(row(3)['run']).to start_with('it is to restart')
+    cluster.see(3, sql: 'silent', cluster_status: nil) # a watcher of 0.5.0 has no duties
+    expect(row(3)).to include('state' => 'running without an answer')
+  end
+
   it 'keep the stall in sight when its clients fill the writer' do
     cluster.replay('writer_full')
     expect(entry('writes_stalled')).to include('severity' => 'critical', 'cause' => nil)

@@ -15,7 +15,9 @@ class FakeLoggingCluster
   # +counters+: by member, the Xid of a transaction that Galera ran in total order. +bare+: it has no annotation.
   Write = Struct.new(:seqno, :kind, :id, :time, :unlogged_on, :counters, :bare)
   Backup = Struct.new(:id, :member, :state_uuid, :seqno, :started, :time, :binlog, :ids, :problem,
-                      :rehearsal, :unreplicated, :long_term, :system_zone) { alias_method :long_term?, :long_term }
+                      :rehearsal, :unreplicated, :long_term, :system_zone, :fault) do
+    alias_method :long_term?, :long_term
+  end
 
   # Encodes events, with CRC32 checksums.
   module Events

@@ -37,6 +37,8 @@ types = {
   'Clearance' => [[clearance], [clearance.merge('obstacles' => { 'db1' => { 'reason' => 'no quorum' } }), {}]],
   'Cluster_title' => [['cluster_1', 'a', 'shop.eu', 'a' * 32], ['', '../x', '.a', 'a b', 'a' * 33]],
   'Component' => [[component], [component.merge('to' => nil), component.merge('members' => 'db1')]],
+  'Duty' => [%w[writer readers donor backup], ['leader']],
+  'Duty_limit' => [[{ 'level' => 'last', 'code' => 'disk_full' }], [{ 'level' => 'yes', 'code' => 'disk_full' }]],
   'Decision' => [[decision, decision.merge('decision' => 'forget')], [decision.merge('decision' => 'pardon'), {}]],
   'Desired_role' => [[0, 2, 'any', 'follower'], [-1, 'leader', nil]],
   'Duration' => [%w[90m 36h 30d 4w 1y], ['0d', '030d', '30', '1M', "1d\n", 30]],
