@@ -191,6 +191,10 @@ paths:
           in: query
           description: for a member without a watcher, how long the report of its last agent run stays valid; default 40 minutes
           schema: {type: integer, minimum: 0}
+        - name: blind
+          in: query
+          description: the caller is a proxy that reaches no health port; the overview shows that for as long as an agent run is valid
+          schema: {type: integer, enum: [1]}
       responses:
         "200":
           description: the cluster

@@ -1,14 +1,6 @@
 ---
 # Faults of the module that `lab/outages --pairs` finds, and that are not fixed yet. A pair that matches `pairs` and breaks
 # only these `rules` counts as known. If the `example` passes, it counts as failed until its entry is removed.
-- fault: the writer keeps the sessions that a proxy has dropped, with their locks
-  example: read_only_member+proxy_loses_writer
-  pairs: '*+proxy_loses_writer'
-  rules: [pools]
-- fault: connections from before the reload of a proxy have no failover
-  example: reloaded_proxies+writer_loses_power
-  pairs: reloaded_proxies+{writer_loses_power,writer_frozen,all_lose_power}
-  rules: [pools]
 - fault: without the repository, the fence keeps a member from rejoining a cluster that serves
   example: unmounted_repository+static_setting
   pairs: '*_repository+{static_setting,rolling_restart,rebuild,writer_killed,*_loses_power}'

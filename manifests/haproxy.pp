@@ -10,7 +10,8 @@
 # @param ensure
 #   `absent` removes the service. The package stays.
 # @param bind
-#   Where clients connect to reach the writer. On a member, take another port than MariaDB. A change restarts the service.
+#   Where clients connect to reach the writer. On a member, take another port than MariaDB. The host need not have that address
+#   at the moment, so it can be one of keepalived. A change restarts the service.
 # @param read_bind
 #   Where clients connect to be spread over the members other than the writer. Default: nowhere. A change restarts the service.
 # @param member_port
@@ -21,7 +22,12 @@
 #   For how many seconds a new connection waits while there is no writer. Keep it above
 #   `galera::watcher::handover_timeout`.
 # @param max_connections
-#   How many clients each port serves at once. Further ones wait.
+#   How many clients each port serves at once. Further ones wait, and the status reports that.
+# @param metrics_bind
+#   Where HAProxy's Prometheus exporter answers on `/metrics`, without TLS or a password. Default: nowhere. A change restarts
+#   the service.
+# @param log_connections
+#   Whether each new connection is logged with its client's address, and the address and port that MariaDB sees.
 # @param orchestrator_url
 #   The URL of the orchestrator. Default: port 8146 of the node's Puppet Server.
 #
@@ -42,12 +48,16 @@ define galera::haproxy (
   Integer[1, 600]                  $connect_wait     = 45,
   Integer[1]                       $max_connections  = 4096,
   Optional[Variant[String, Array]] $orchestrator_url = undef,
+  Optional[Galera::Proxy_address]  $metrics_bind     = undef,
+  Boolean                          $log_connections  = false,
 ) {
   $cluster = assert_type(Galera::Cluster_title, $title) |$_expected, $_actual| {
     fail("The title of galera::haproxy must be the name of a cluster, not '${title}'")
   }
   $service = "galera-haproxy-${cluster}"
   $config  = "/etc/${service}.cfg" # sites purge /etc/haproxy, or load all files in it
+  $script  = "/etc/${service}.lua"
+  $binds   = { 'bind' => $bind, 'read_bind' => $read_bind, 'metrics_bind' => $metrics_bind }.filter |$_, $address| { $address }
   $unit    = "/etc/systemd/system/${service}.service"
   $helper  = "/usr/local/sbin/${service}-helper"
   $state   = "/var/lib/${service}"
@@ -73,7 +83,7 @@ define galera::haproxy (
       onlyif  => "test -x ${helper}",
       path    => ['/usr/bin', '/bin'],
     }
-    -> file { [$config, $unit, "${unit}.d/writer.conf", $helper, $hook, $state]:
+    -> file { [$config, $script, $unit, "${unit}.d/writer.conf", $helper, $hook, $state]:
       ensure => absent,
       force  => true,
     }
@@ -82,7 +92,7 @@ define galera::haproxy (
     galera::shared_resource('package', 'socat', { 'ensure' => 'installed' })
 
     galera::haproxy_ports { $cluster:
-      binds       => [$bind, $read_bind].filter |$address| { $address != undef },
+      binds       => $binds,
       member_port => $member_port,
       health_port => $health_port,
     }
@@ -111,6 +121,8 @@ define galera::haproxy (
         'health_port'     => $health_port,
         'connect_wait'    => $connect_wait,
         'max_connections' => $max_connections,
+        'metrics_bind'    => $metrics_bind,
+        'log_connections' => $log_connections,
         'workaround'      => file('galera/haproxy-3.0.cfg'),
     })
     $source = {
@@ -136,6 +148,8 @@ define galera::haproxy (
       "${state}/writer":
         seltype => $label,
         before  => File[$config];
+      $script:
+        content => file('galera/haproxy-follow.lua');
       $helper:
         mode    => '0755',
         content => epp('galera/galera-haproxy-helper.epp', {
@@ -159,13 +173,13 @@ define galera::haproxy (
       $config:
         content      => Deferred('galera::haproxy_config', [$template, $source]),
         validate_cmd => "${helper} check %",
-        require      => [Package['haproxy', 'socat'], File[$helper]];
+        require      => [Package['haproxy', 'socat'], File[$helper, $script]];
       $unit:
         content => epp('galera/galera-haproxy.service.epp', {
             'service' => $service,
             'config'  => $config,
             'selinux' => $selinux,
-            'binds'   => [$bind, $read_bind].filter |$address| { $address != undef },
+            'binds'   => $binds.values,
         }),
         require => File[$config];
     }
@@ -181,7 +195,7 @@ define galera::haproxy (
       onlyif      => "systemctl is-active --quiet ${service}.service",
       path        => ['/usr/bin', '/bin'],
       refreshonly => true,
-      subscribe   => File[$config],
+      subscribe   => File[$config, $script],
     }
     -> service { "${service}.service":
       ensure    => running,

@@ -5,18 +5,24 @@
 #
 # @api private
 #
-# @param binds Where the proxy listens.
+# @param binds Where the proxy listens, by parameter.
 # @param member_port The members' port for clients.
 # @param health_port The members' port for health checks.
 define galera::haproxy_ports (
-  Array[Galera::Proxy_address]  $binds,
-  Integer                       $member_port,
-  Integer                       $health_port,
+  Hash[String, Galera::Proxy_address] $binds,
+  Integer                             $member_port,
+  Integer                             $health_port,
 ) {
-  $ports = $binds.map |$address| { Integer($address.split(':')[-1], 10) }
-  $wide  = $binds.map |$address| { $address =~ /\A(\*|0\.0\.0\.0|\[::\])?:\d+\z/ }
-  if $ports[0] == $ports[1] and ($binds[0] == $binds[1] or true in $wide) {
-    fail("Galera::Haproxy[${title}]: bind and read_bind both use port ${ports[0]}; give read_bind another one")
+  $names     = $binds.keys
+  $addresses = $binds.values
+  $ports     = $addresses.map |$address| { Integer($address.split(':')[-1], 10) }
+  $wide      = $addresses.map |$address| { $address =~ /\A(\*|0\.0\.0\.0|\[::\])?:\d+\z/ }
+  $ports.each |$index, $port| {
+    $ports[0, $index].each |$other, $taken| {
+      if $port == $taken and ($addresses[$index] == $addresses[$other] or $wide[$index] or $wide[$other]) {
+        fail("Galera::Haproxy[${title}]: ${names[$other]} and ${names[$index]} both use port ${port}; give ${names[$index]} another one")
+      }
+    }
   }
 
   # With an address of its own, the proxy may share the port of a server that has another bind-address.

@@ -58,6 +58,9 @@
 # @param wsrep_sst_method
 #   The method of full state transfers. With `rsync` the donor accepts no writes during a transfer. `mariabackup`
 #   needs the packages mariadb-backup and openssl; the members create the database account for it.
+# @param sst_packages
+#   With this and without `wsrep_sst_method`, the member uses its cluster's method, and installs these packages if that is
+#   `mariabackup`. A new cluster chooses `mariabackup` if all its members name packages, and none pins MariaDB's version.
 # @param wsrep_provider
 #   The path of the Galera library. Default: `wsrep_provider` of the class `galera`.
 # @param wsrep_provider_options
@@ -106,6 +109,7 @@ define galera::host (
   Optional[String]                   $datadir                = undef,
   Optional[String]                   $config_file            = undef,
   Optional[Galera::Sst_method]       $wsrep_sst_method       = undef,
+  Optional[Array[String[1]]]         $sst_packages           = undef,
   Optional[String]                   $wsrep_provider         = undef,
   Optional[String[1]]                $wsrep_provider_options = undef,
   Optional[Boolean]                  $sst_tls                = undef,
@@ -130,6 +134,13 @@ define galera::host (
 
   $service = $service_name.lest || { $galera::service_name }
 
+  # The newest mariadb-backup would upgrade a pinned server.
+  $versions  = [$package_ensure] + ['mariadb-server', 'mariadb-server-galera'].map |$one| {
+    if defined(Package[$one]) { Package[$one]['ensure'] }
+  }
+  $is_pinned = $versions.any |$version| { "${version}" =~ /\d/ }
+  $is_given  = $wsrep_sst_method or $override_options.any |$_, $settings| { /sst.method\z/ in $settings }
+
   # The public variables of the plan galera::host. What is not given is left to the plan's own defaults.
   $parameters = {
     'cluster'                => $cluster,
@@ -145,6 +156,7 @@ define galera::host (
     'datadir'                => $datadir,
     'config_file'            => $config_file.lest || { $galera::config_file },
     'wsrep_sst_method'       => $wsrep_sst_method,
+    'sst_packages'           => if $sst_packages and !$is_given { if $is_pinned { [] } else { $sst_packages } },
     'wsrep_provider'         => $wsrep_provider.lest || { $galera::wsrep_provider },
     'wsrep_provider_options' => $wsrep_provider_options,
     'sst_tls'                => $sst_tls,

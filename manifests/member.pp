@@ -59,8 +59,9 @@
 # @param config_file
 #   The option file to which the cluster's settings are written. Default: `config_file` of the class `galera`.
 # @param wsrep_sst_method
-#   The method of full state transfers. With `rsync`, the default, the donor accepts no writes during a transfer.
-#   `mariabackup` needs the packages mariadb-backup and openssl; the members create the database account for it.
+#   The method of full state transfers. With `rsync` the donor accepts no writes during a transfer. With `mariabackup`, add
+#   mariadb-backup and openssl to `packages`. Default: the cluster's method. That is `mariabackup`, with its packages, for
+#   a new cluster with the default `packages`; and `rsync` for the others, and on SUSE.
 # @param wsrep_provider
 #   The path of the Galera library. Default: `wsrep_provider` of the class `galera`.
 # @param wsrep_provider_options
@@ -160,7 +161,10 @@ class galera::member (
     $all + { $section => ($all[$section].lest || { {} }) + $settings }
   }
 
-  $host_parameters = $parameters + {
+  $has_default_packages = $packages in [['mariadb-server'], ['mariadb-server-galera']] and $facts['os']['family'] != 'Suse'
+  $sst_packages         = if $has_default_packages { ['mariadb-backup', 'socat', 'openssl'] } else { [] }
+
+  $host_parameters = { 'sst_packages' => $sst_packages } + $parameters + {
     'host'                   => $host,
     'address'                => $address,
     'desired_role'           => $desired_role,

@@ -16,6 +16,7 @@
 # states to create one, or is `undecided` before its first start.
 # `key_holders`: the nodes that were sent the keyring's newest authority.
 # `entropy_request`: when this number changes, members report their keys with new entropy.
+# `sst_default`: the method of state transfers for the members that leave it to the cluster.
 # `without_accounts`: the members that should not be donors, whatever their fault; members of 0.5.0 know this name.
 type Galera::Outlook = Struct[{
   primaries              => Array[String[1]],
@@ -43,6 +44,7 @@ type Galera::Outlook = Struct[{
 
   Optional[key_holders]      => Array[String],
   Optional[entropy_request]  => Integer[1],
+  Optional[sst_default]      => Galera::Sst_method,
   Optional[without_accounts] => Array[String],
   Optional[void_lines]       => Hash[String[1], Integer[1]],
   Optional[emergency_starts] => Hash[String[1], Integer[-1]],

@@ -62,6 +62,7 @@ struct Process {
   std::uint64_t firings = 0;                        // over all runs, as of the last snapshot
   std::deque<KeptDeadLetter> dead_letters;          // the last ones
   View view;
+  BlindHosts blind_hosts;
   std::uint64_t shown = 0;                          // the revision of what watchers add to that; 0: nothing yet
   Timeline timeline;
   bool followed = false;                            // since it is served: what is new is an event

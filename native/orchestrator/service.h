@@ -194,6 +194,8 @@ class Service {
   // `report_age`: how long an agent run counts for a member without a watcher.
   [[nodiscard]] boost::json::value overview(Instant now, std::chrono::milliseconds report_age) const;
   [[nodiscard]] boost::json::value overview(std::string_view title, Instant now, std::chrono::milliseconds report_age) const;
+  // This host reaches no member's watcher. Its report counts as long as an agent run's, and is not stored.
+  void record_blind_host(std::string_view title, const std::string& certname, Instant now);
   [[nodiscard]] boost::json::value timeline(std::string_view title) const;    // what happened; its texts are for people
   [[nodiscard]] std::uint64_t revision() const;      // the highest of all
   // Another number whenever what is described of the cluster may differ; also after a restart of the daemon.

@@ -51,4 +51,7 @@ struct View {
   boost::json::value answer;
 };
 
+// The hosts that have reported that they reach no member's watcher, by certname, with the time of their last report
+using BlindHosts = std::map<std::string, engine::Instant>;
+
 }  // namespace plan::orchestrator

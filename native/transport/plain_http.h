@@ -2,11 +2,13 @@
 #pragma once
 
 #include <chrono>
+#include <optional>
 #include <string>
 
 namespace plan::transport {
 
-// Whether a HEAD request gets the status 200 in time.
-[[nodiscard]] bool answers_ok(const std::string& url, std::chrono::milliseconds timeout);
+// Sends a HEAD request. Returns nothing unless it gets the status 200 in time, and "" if the answer lacks that header.
+[[nodiscard]] std::optional<std::string> fetch_header(const std::string& url, const char* name,
+                                                      std::chrono::milliseconds timeout);
 
 }  // namespace plan::transport

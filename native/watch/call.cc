@@ -62,7 +62,9 @@ json::object write_seen(const Seen& seen) {
 
 json::object write_clients(const WriterReport& writer) {
   json::object proxies;
-  for (const auto& [name, proxy] : writer.proxies) proxies[name] = {{"state", proxy.state}, {"reaches", proxy.reaches}};
+  for (const auto& [name, proxy] : writer.proxies) {
+    proxies[name] = {{"state", proxy.state}, {"reaches", proxy.reaches}, {"full", proxy.full}};
+  }
   json::array awaited;
   for (const auto& one : writer.awaited) awaited.push_back({{"id", one.id}, {"account", one.account}, {"work", one.work}});
   json::object all;

@@ -46,7 +46,8 @@ constexpr const char* kVariables =
     "SHOW GLOBAL VARIABLES WHERE Variable_name IN ('read_only', 'max_connections', 'datadir', 'log_bin_basename',"
     " 'innodb_log_group_home_dir', 'innodb_doublewrite', 'innodb_flush_log_at_trx_commit', 'innodb_flush_method',"
     " 'log_bin', 'sync_binlog', 'sync_frm', 'wsrep_desync', 'wsrep_on', 'wsrep_reject_queries', 'wsrep_provider_options',"
-    " 'tx_read_only', 'transaction_read_only', 'max_connect_errors', 'host_cache_size', 'skip_name_resolve', 'wsrep_node_name')";
+    " 'tx_read_only', 'transaction_read_only', 'max_connect_errors', 'host_cache_size', 'skip_name_resolve', 'wsrep_node_name',"
+    " 'port')";
 // Those of them that the orchestrator gets
 constexpr std::array kSettings{"innodb_doublewrite", "innodb_flush_log_at_trx_commit", "innodb_flush_method", "log_bin",
                                "sync_binlog", "sync_frm", "wsrep_desync", "wsrep_on", "wsrep_reject_queries",
@@ -160,6 +161,7 @@ Answer read(const Rows& rows) {
   if (text(rows, "tx_read_only") == "ON" || text(rows, "transaction_read_only") == "ON") answer.read_only = true;
   answer.node = text(rows, "wsrep_gcomm_uuid");
   answer.node_name = text(rows, "wsrep_node_name").value_or("");
+  answer.port = static_cast<int>(number(rows, "port").value_or(0));
   answer.no_accounts = number(rows, "Acl_users") == 0;
   answer.weight = read_weight(rows);
   // During an incremental transfer the server replays views of which it was no member.

@@ -15,6 +15,7 @@
 #include "watch/database.h"
 #include "watch/log.h"
 #include "watch/service.h"
+#include "watch/writer/stop_notice.h"
 
 namespace {
 
@@ -33,6 +34,7 @@ constexpr std::string_view kUsage =
     "  --available-when-donor          200 also while the member is a donor, or desynced\n"
     "  --unavailable-when-read-only    503 while the server is read-only\n"
     "  --reserve-writer                be the writer only while no other member can\n"
+    "  --hand-over                     before the server stops: if it is the writer, give it up to 10 seconds to hand over\n"
     "  --probe PID                     check once whether this server serves a client: prints served, refused or unknown\n"
     "  --cards DIRECTORY               where agent runs write the watcher's settings (default: /var/lib/galera-watch)\n"
     "  --version                       print the version and exit\n"
@@ -66,6 +68,12 @@ int probe_once(int pid, const std::string& directory) {
   return check.verdict == Verdict::served ? 0 : 1;
 }
 
+int hand_over(const plan::watch::Options& options) {
+  if (plan::watch::hand_over_before_stop(options.watcher.runs)) return 0;
+  plan::watch::say(plan::watch::Level::warning, "the writer has not handed over, so the stop cuts its transactions");
+  return 1;
+}
+
 int run(const plan::watch::Options& options) {
   plan::transport::initialize();
   const auto done = plan::watch::run_service(options);
@@ -83,6 +91,7 @@ int main(int argc, char** argv) {
   setenv("HOME", "/root", 0);   // where root's option files are
   plan::watch::Options options;
   std::optional<int> probed;
+  bool hands_over = false;
   const std::vector<std::string_view> words(argv + 1, argv + argc);
   for (std::size_t i = 0; i < words.size(); ++i) {
     const std::string_view word = words[i];
@@ -103,6 +112,8 @@ int main(int argc, char** argv) {
       options.rules.when_read_only = false;
     } else if (word == "--reserve-writer") {
       options.rules.reserve_writer = true;
+    } else if (word == "--hand-over") {
+      hands_over = true;
     } else if (word == "--probe" && has_value) {
       probed = read_positive<int>(words[++i]);
       if (!probed) return wrong_use("'" + std::string(words[i]) + "' is not a process ID");
@@ -119,6 +130,7 @@ int main(int argc, char** argv) {
       return wrong_use("unknown argument '" + std::string(word) + "', or its value is missing");
     }
   }
+  if (hands_over) return hand_over(options);
   if (probed) return probe_once(*probed, options.cards);
   options.watcher.probe = options.cards;
   options.watcher.components = options.cards + "/" + std::string(plan::watch::kComponentsFile);

@@ -96,6 +96,7 @@ struct Answer {
   std::optional<std::string> node = {};             // wsrep_gcomm_uuid
   bool no_accounts = false;                         // Acl_users is 0, as also with skip_grant_tables
   std::string node_name = {};                       // wsrep_node_name
+  int port = 0;                                     // for clients
 
   bool operator==(const Answer&) const = default;
 };
@@ -144,6 +145,7 @@ struct Probed {
 struct ProxyReport {
   std::string state;          // where it sends clients: "writer", "fallback" or "no_writer"; or it is "silent"
   bool reaches = true;        // this member's client port
+  bool full = false;          // it has reached its max_connections
 
   bool operator==(const ProxyReport&) const = default;
 };

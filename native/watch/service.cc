@@ -1,5 +1,6 @@
 #include "watch/service.h"
 
+#include <algorithm>
 #include <array>
 #include <atomic>
 #include <chrono>
@@ -20,6 +21,7 @@
 #include "watch/writer/elector.h"
 #include "watch/health_server.h"
 #include "watch/log.h"
+#include "watch/writer/stop_notice.h"
 
 namespace plan::watch {
 namespace {
@@ -69,7 +71,7 @@ class Service {
   [[nodiscard]] Availability available(const std::vector<std::optional<Seen>>& seen) const;
   [[nodiscard]] Assessment duties_of(const Seen& seen) const;
   [[nodiscard]] bool is_disabled() const;
-  [[nodiscard]] std::string drained_invocation() const;
+  [[nodiscard]] std::string drained_invocation(const Seen& seen) const;
   [[nodiscard]] Elector::Member candidate(const std::vector<std::optional<Seen>>& seen) const;
   Availability answer_check(const HealthServer::Request& request);
   Availability answer_path(const HealthServer::Request& request, const Availability& general, Elector::Member member);
@@ -146,18 +148,21 @@ bool Service::is_disabled() const {
   return exists && !foreign;
 }
 
-std::string Service::drained_invocation() const {
+std::string Service::drained_invocation(const Seen& seen) const {
+  const auto stop = read_stop_notice(options_.watcher.runs);
+  if (stop && stop->invocation == seen.invocation) return stop->invocation;
   std::string drained;
   std::ifstream(options_.drained) >> drained;
   return drained;
 }
 
 Availability Service::available(const std::vector<std::optional<Seen>>& seen) const {
-  return availability(seen, options_.rules, drained_invocation(), is_disabled());
+  const auto server = std::ranges::find_if(seen, [](const auto& one) { return one && one->answer.sql != Sql::none; });
+  return availability(seen, options_.rules, drained_invocation(server == seen.end() ? Seen{} : **server), is_disabled());
 }
 
 Assessment Service::duties_of(const Seen& seen) const {
-  return assess(seen, {options_.rules, options_.health_port && is_disabled(), is_drained(seen, drained_invocation())});
+  return assess(seen, {options_.rules, options_.health_port && is_disabled(), is_drained(seen, drained_invocation(seen))});
 }
 
 // A node has one database server. Its other members are arbitrators.
@@ -166,7 +171,8 @@ Elector::Member Service::candidate(const std::vector<std::optional<Seen>>& seen)
     if (!one) return {one, Fitness::unknown};
     if (one->answer.sql == Sql::none) continue;
     const Assessment duties = duties_of(*one);
-    return {one, duties.writer, duties.readers};
+    const auto stop = read_stop_notice(options_.watcher.runs);
+    return {one, duties.writer, duties.readers, stop && stop->is_urgent && stop->invocation == one->invocation};
   }
   return {std::nullopt, seen.empty() ? Fitness::unknown : Fitness::unfit};   // its card may just be replaced
 }

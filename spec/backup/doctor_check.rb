@@ -24,7 +24,8 @@ RSpec.describe 'the doctor on a member' do
   end
 
   before(:all) do
-    @server = GaleraServer.new('wsrep_sst_auth = sst:planted-secret', %(init_connect = "SET @a = 'planted-secret'"))
+    @server = GaleraServer.new('wsrep_sst_auth = sst:planted-secret', %(init_connect = "SET @a = 'planted-secret'"),
+                               'wsrep_sst_method = mariabackup')
     shell(<<~SH)
       ip netns add peer; ip link add near type veth peer far netns peer
       ip address add 192.0.2.1/24 dev near; ip link set near up
@@ -72,6 +73,13 @@ RSpec.describe 'the doctor on a member' do
     machine_with(memory: 8 << 30)
     fix = 'set innodb_buffer_pool_size = 3584M, innodb_log_file_size = 1792M ('
     expect(result['findings']).to match([include('check' => 'sizes', 'next' => start_with(fix))])
+  end
+
+  it 'advises against rsync' do
+    @server.sql('SET GLOBAL wsrep_sst_method = rsync')
+    expect(result['findings']).to match([include('check' => 'transfers', 'next' => /mariabackup/)])
+  ensure
+    @server.sql('SET GLOBAL wsrep_sst_method = mariabackup')
   end
 
   it 'warns of parallel appliers' do

@@ -97,7 +97,12 @@ RSpec.describe 'a replica of a real cluster' do
     guard = sites::Guard.new(member.config, sites::Marks.new('fenced'))
     guard.watch { member.state.state_uuid }
     replica.command('promote', force: true, yes: true)
-    expect(guard).to receive(:stop_server)
+    fake_unit = instance_double(PuppetX::Galera::Unit, look: double(invocation: 'start-1'))
+    allow(PuppetX::Galera::Unit).to receive(:new).and_return(fake_unit)
+    FileUtils.mkdir_p('/run/galera-watch')
+    expect(fake_unit).to receive(:control).with('stop', '--no-block') do
+      double(ok?: File.read('/run/galera-watch/stop-at-once') == 'start-1')
+    end
     expect { guard.watch { member.state.state_uuid } }.to raise_error(/db4 was promoted/)
   end
 

@@ -60,7 +60,7 @@ RSpec.describe 'galera::member' do
       is_expected.to contain_db_snapshot_install('member').with(for_snapshot).with_service('other')
                                                           .that_comes_before('Service[other]')
       names = catalogue.resource('Galera::Host[member]').resource_type.arguments.keys.map(&:to_sym)
-      expect(for_host.keys).to match_array(names - %i[cluster ensure])
+      expect(for_host.keys).to match_array(names - %i[cluster ensure sst_packages])
     end
 
     it 'prefers them to the hashes, and takes the rest from there' do
@@ -73,6 +73,24 @@ RSpec.describe 'galera::member' do
     it 'refuses a snapshot without a checksum' do
       params[:snapshot_source] = '/srv/shop.sql'
       is_expected.to compile.and_raise_error(/needs both snapshot_source and snapshot_sha256/)
+    end
+  end
+
+  { 'by default' => [{}, %w[mariadb-backup socat openssl]],
+    'with its own packages' => [{ packages: %w[mariadb-server-10.11] }, []],
+    'with a pinned version' => [{ package_ensure: '1:10.11.6-0' }, []],
+    "with the site's pinned package" => [{}, [], "package { 'db': name => 'mariadb-server', ensure => '1:10.11.6-0' }"],
+    'with a method' => [{ wsrep_sst_method: 'rsync' }, nil],
+    'with a method among its options' => [{ override_options: { 'mysqld' => { 'wsrep-sst-method' => 'rsync' } } },
+                                          nil] }
+    .each do |what, (given, packages, site)|
+    context what do
+      let(:post_condition) { site }
+
+      it "has the sst_packages #{packages.inspect}" do
+        params.merge!(given)
+        expect(catalogue.resource('Plan_process', 'Galera::Host[member]')[:parameters]['sst_packages']).to eq(packages)
+      end
     end
   end
 

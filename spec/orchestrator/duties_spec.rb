@@ -103,6 +103,16 @@ RSpec.describe 'The reports of real watchers' do
     end
   end
 
+  it 'are answered with a verdict if only a donor with mariabackup can serve' do
+    verdicts = -> { row(1)['verdicts'] }
+    cluster.replay('member_down', on: [2, 3])
+    expect(verdicts.call).to eq({})
+    cluster.member(1).synced(seqno: 42, sst_methods: { running: 'mariabackup', next: 'mariabackup' })
+    expect(verdicts.call).to eq('serves_alone' => true)
+    cluster.replay('healthy')
+    expect(verdicts.call).to eq({})
+  end
+
   it 'are answered with a verdict if an agent run has found rows of its own' do
     cluster.member(3).synced(seqno: 42, has_own_rows: true)
     expect(row(3)['verdicts']).to eq('own_rows' => true)

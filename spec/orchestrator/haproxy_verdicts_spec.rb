@@ -2,37 +2,24 @@
 
 require 'spec_helper'
 require 'io/wait'
-require 'puppet_pal'
 require_relative '../support/fake_proxied_member'
-require_relative '../../lib/puppet_x/galera/resources/haproxy_config'
+require_relative '../support/module_haproxy'
 
-# A real HAProxy with the module's configuration. The lab's scenarios have real members.
+# A real HAProxy with the module's configuration. spec/proxy and the lab's scenarios have real members.
 RSpec.describe 'The configuration of galera::haproxy' do
-  let(:directory) { Dir.mktmpdir }
   let(:db1) { FakeProxiedMember.new(1, [0, 0]) }
   let(:db2) { FakeProxiedMember.new(2, db1.ports) }
   let(:db3) { FakeProxiedMember.new(3, db1.ports) }
   let(:members) { [db1, db2, db3] }
 
-  def template
-    values = "service => 'own', proxy => 'proxy1', bind => '/run/own/writes', read_bind => '/run/own/reads', " \
-             "health_port => #{db1.ports.last}, connect_wait => 45, max_connections => 100, workaround => ''"
-    Puppet::Pal.in_tmp_environment('proxy', modulepath: [], facts: {}) do |pal|
-      pal.with_catalog_compiler do |compiler|
-        compiler.evaluate_string("epp('#{__dir__}/../../templates/haproxy.cfg.epp', { #{values} })")
-      end
+  # `writer`: the one that the orchestrator names
+  def start_proxy(writer: nil, **values)
+    rows = members.map do |one|
+      { 'certname' => one.name, 'address' => one.address, 'writer' => ('writer' if one == writer) }
     end
-  end
-
-  # Without an orchestrator, the members are those of the present file.
-  def start_proxy(saved: '')
-    allow(PuppetX::Plan::Operator).to receive(:at).and_raise(Puppet::Error, 'no orchestrator')
-    File.write(path = "#{directory}/cfg", members.map { |one| "  server #{one.name} #{one.address}:1\n" }.join)
-    text = PuppetX::Galera::HaproxyConfig.new('path' => path, 'member_port' => db1.ports.first).fill(template)
-    File.write(path, text.gsub(%r{/(run|var/lib)/own}, directory).gsub(/(user|group) haproxy/, ''))
-    File.write("#{directory}/writer", saved)
-    @pid = spawn('/usr/sbin/haproxy', '-db', '-q', '-f', path)
-    await { File.socket?("#{directory}/verdicts.sock") && db3.last_request }
+    orchestrator = instance_double(PuppetX::Plan::Operator, overviews: [{ 'members' => rows }], report_blind: nil)
+    allow(PuppetX::Plan::Operator).to receive(:at).and_return(orchestrator)
+    @proxy = ModuleHaproxy.new(member_port: db1.ports.first, health_port: db1.ports.last, **values)
   end
 
   def await
@@ -45,15 +32,15 @@ RSpec.describe 'The configuration of galera::haproxy' do
 
   # [the connection, its member]
   def connect(port = 'writes')
-    UNIXSocket.new("#{directory}/#{port}").then { |socket| [socket, Timeout.timeout(30) { socket.gets.chomp }] }
+    UNIXSocket.new(@proxy.path(port)).then { |socket| [socket, Timeout.timeout(30) { socket.gets.chomp }] }
   end
 
   def reader_verdicts
-    members.map do |member|
-      UNIXSocket.open("#{directory}/verdicts.sock") do |socket|
-        (socket << "GET /reader/#{member.name} HTTP/1.0\r\n\r\n").gets.split[1]
-      end
-    end
+    members.map { |member| get('verdicts.sock', "/reader/#{member.name}").split[1] }
+  end
+
+  def get(port, path)
+    UNIXSocket.open(@proxy.path(port)) { |socket| (socket << "GET #{path} HTTP/1.0\r\n\r\n").read }
   end
 
   def silence_all(state = nil)
@@ -63,9 +50,8 @@ RSpec.describe 'The configuration of galera::haproxy' do
   before { db3.state = 'writer/open' }
 
   after do
-    Process.kill('KILL', @pid) && Process.wait(@pid) if @pid
+    @proxy&.stop
     members.each(&:stop)
-    FileUtils.remove_entry(directory)
   end
 
   it 'sends readers to the writer only if no other member takes them' do
@@ -125,6 +111,45 @@ RSpec.describe 'The configuration of galera::haproxy' do
     waiting = Thread.new { connect.last }
     db2.state = 'writer/open'
     expect(waiting.value).to eq('db2')
+  end
+
+  it 'closes the sessions from before two reloads when their member fails, and no others' do
+    start_proxy
+    writing, = connect
+    reading = Array.new(4) { connect('reads') }.to_h.invert
+    2.times { @proxy.reload }
+    db1.state = 'unfit/closed'
+    expect(reading['db1'].wait_readable(30)).to be_truthy
+    expect(writing.wait_readable(0)).to be_nil
+    db3.state = 'unfit/closed'
+    db2.state = 'writer/open'
+    expect(writing.wait_readable(30)).to be_truthy
+    expect(reading['db2'].wait_readable(0)).to be_nil
+  end
+
+  it "takes the orchestrator's writer if it reaches no health port" do
+    start_proxy(writer: db3, saved: "db2\n", health_port: 1)
+    expect(connect.last).to eq('db3')
+  end
+
+  it 'reports how many more clients it can take' do
+    start_proxy(max_connections: 5)
+    sessions = Array.new(5) { connect }
+    await { db1.last_request.to_s.include?('&free=0&read_free=5 ') }
+    expect(sessions.map(&:last)).to all(eq('db3'))
+  end
+
+  it 'starts with an address that another host has' do
+    start_proxy(bind: "192.0.2.10:#{db1.ports.first}")
+    expect(connect('reads').last).to match(/db[12]/)
+  end
+
+  it 'has metrics, and logs a connection while it is open' do
+    start_proxy(bind: "127.0.0.20:#{db1.ports.first}", metrics_bind: '/run/own/metrics', log_connections: true)
+    log = Addrinfo.unix(@proxy.path('log'), :DGRAM).bind
+    session = TCPSocket.new('127.0.0.20', db1.ports.first, '127.0.0.21')
+    await { log.recv(1000).include?("client=127.0.0.21:#{session.addr[1]} port=writer member=db3 source=127.") }
+    expect(get('metrics', '/metrics')).to include('haproxy_server_current_sessions{proxy="writer",server="db3"} 1')
   end
 
   it 'understands the watchers of 0.4.0' do

@@ -75,6 +75,19 @@ RSpec.describe 'The writer' do
     await_status(/: degraded.*no proxy checks the members any more: a, b/m)
   end
 
+  { 'its port for clients' => { b: { state: 'writer', reaches: false } }, 'its name' => {},
+    'its whole machine' => { b: { state: 'silent', reaches: true } } }.each do |what, of_b|
+    it "does not move to a member if one proxy lacks #{what}" do
+      members.elect('writer', 'candidate', 'candidate')
+      report_proxies(a: 'writer', b: 'writer')
+      await_status(/reached by a, b\z/)
+      members[db2].details = { proxies: { a: { state: 'writer', reaches: true }, **of_b } }
+      await_status(/#{db2} (has a port for clients that b cannot reach|is not reached by b).*reached by a, b\z/m)
+      expect { switchover(db2) }.to raise_error(/cannot be the writer: b cannot reach it/)
+      expect(switchover['member']).to eq(db3)
+    end
+  end
+
   it 'has notices of long work, and of a setting that can block a proxy' do
     members.elect('writer', 'candidate', 'candidate')
     report_details(awaited_sessions: [{ id: 7, account: 'app@proxy', work: 'lock' }],
@@ -135,6 +148,16 @@ RSpec.describe 'The writer' do
       allow(PuppetX::Plan::Operator).to receive(:at).and_return(instance_double(api.class, overviews: [overview]))
       expect(servers_after(present)).to eq(present)
       expect(warnings).to match([/does not answer on ::1, 127.0.0.3.*unless those machines are down/])
+    end
+
+    it 'put a proxy that reaches no health port into the status, until a watcher hears from it' do
+      members.elect('candidate', 'writer', 'candidate')
+      allow(health).to receive(:addr).and_return([nil, 1])
+      servers_after(present)
+      name = status[/degraded.*clients of (\S+) go to a fallback.*open the members' health port for \1,/m, 1]
+      expect(name).to be_a(String)
+      report_proxies(name.to_sym => 'writer')
+      await_status(/: healthy.*reached by #{name}\z/m)
     end
 
     it 'stay while the orchestrator lacks a member, or the cluster' do

@@ -45,13 +45,17 @@ tests:
       expect: "!$announced['db1'].writer"
     - { run: db1, event: service_refreshed, expect: "$announced['db1'].writer" }
 
-  a server that does not replicate is restarted only on request:
+  a server that does not replicate is restarted only on request, even with a second fault:
     - *formed
     - run: db1
       resources:
         db1:
           Galera_observe:
-            data: { <<: *running, local_state: ~, duties: { writer: { level: 'no', code: replication_off } } }
+            data:
+              <<: *running
+              local_state: ~
+              duties: { writer: { level: 'no', code: member_disabled } }
+              codes: [member_disabled, replication_off]
       expect: &stays { 'galera::host[db1]': '"${resources_to_sync}" !~ /Galera_member/' }
     - &restart
       send: { restart_requests: { task: restart, member: db1 } }

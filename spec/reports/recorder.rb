@@ -6,7 +6,7 @@ require_relative '../../lib/puppet_x/galera/comparison/comparison'
 require_relative '../../lib/puppet_x/galera/comparison/findings'
 require_relative '../../lib/puppet_x/galera/mariadb/server'
 require_relative 'provocations'
-require_relative 'watched_server'
+require_relative 'watched_cluster'
 
 # Runs Provocations on three WatchedServers, and writes the reports that they pick to a folder for MariaDB's series.
 class Recorder
@@ -14,13 +14,12 @@ class Recorder
 
   def initialize(folder)
     @folder = File.join(folder, `mariadbd --version`[/Ver (\d+\.\d+)/, 1])
-    FileUtils.mkdir_p([@folder, WatchedServer::GROUPS, '/var/lib/galera-member', '/run/galera-watch'])
-    system('unshare', '--cgroup', 'mount', '-t', 'cgroup2', 'none', WatchedServer::GROUPS, exception: true)
-    @db1, @db2, @db3 = (1..3).map { |number| WatchedServer.new(number) }
+    FileUtils.mkdir_p(@folder)
+    @db1, @db2, @db3 = WatchedCluster.servers
   end
 
   def call(names)
-    form
+    WatchedCluster.form(*all)
     (names.empty? ? Provocations::ALL.values : Provocations::ALL.fetch_values(*names)).each do |provocation|
       all.each do |one|
         one.await do |now|
@@ -37,14 +36,6 @@ class Recorder
 
   def all
     [db1, db2, db3]
-  end
-
-  def form
-    system('mariadb-install-db', '--no-defaults', *db1.options.first(2), '--skip-test-db', out: File::NULL,
-                                                                                           exception: true)
-    db1.start('--wsrep-new-cluster')
-    db1.sql('CREATE DATABASE shop; CREATE TABLE shop.t (id SERIAL); CREATE USER app; GRANT ALL ON shop.* TO app')
-    [db2, db3].each(&:start)
   end
 
   # Without a block, it waits for the watcher to name the code itself.

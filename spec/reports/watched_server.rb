@@ -63,6 +63,7 @@ class WatchedServer
   def frozen
     File.write("#{GROUPS}/#{@unit}/cgroup.freeze", '1')
     yield
+  ensure
     File.write("#{GROUPS}/#{@unit}/cgroup.freeze", '0')
   end
 

@@ -70,6 +70,7 @@ module CheckCases
     'no_watcher' => -> { see(ALL, client: nil) },
     'proxy_without_writer' => -> { see_proxies({ a: 'no_writer' }) },
     'all_proxies_silent' => -> { see_proxies({ a: 'silent' }) },
+    'proxy_full' => -> { see_proxies({ a: 'writer' }, full: true) },
     'proxy_silent' => -> { see_proxies({ a: 'silent', b: 'writer' }) },
     'proxy_fallback' => -> { see_proxies({ a: 'fallback' }) },
     'several_writers' => -> { see(ALL, writer: 'writer', writer_checked: true) },

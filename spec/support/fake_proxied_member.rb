@@ -50,7 +50,7 @@ class FakeProxiedMember
   end
 
   def answer(peer)
-    @last_request = peer.gets("\r\n\r\n")
+    @last_request = peer.gets("\r\n\r\n") or return
     now = state or return
     header, body = now.end_with?('.') ? ['', now] : ["Galera-State: #{now}\r\n", 'Any text.']
     peer << "HTTP/1.1 503 Service Unavailable\r\n#{header}Content-Length: #{body.size + 2}\r\n\r\n#{body}\r\n"

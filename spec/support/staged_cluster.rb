@@ -57,8 +57,8 @@ class StagedCluster
     see(1, work: BackupFiles.at(Time.now.to_i, **changes))
   end
 
-  def see_proxies(states, reaches: true)
-    see(ALL, details: { proxies: states.transform_values { |state| { state: state, reaches: reaches } } })
+  def see_proxies(states, reaches: true, **more)
+    see(ALL, details: { proxies: states.transform_values { |state| { state: state, reaches: reaches, **more } } })
   end
 
   # Afterwards every member is silent until it reports again.

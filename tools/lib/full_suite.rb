@@ -8,11 +8,12 @@ module FullSuite
   WITH_MARIADB = 'tools/with-mariadb debian12 ruby -r rspec/core -e RSpec::Core::Runner.invoke --'
   # For each spec/**/*_check.rb that needs more than MariaDB
   RUNNERS = { 'bolt/tasks' => 'tools/test-bolt', 'comparison/cluster' => 'tools/test-comparison',
-              'probe/server' => 'tools/test-probe',
+              'probe/server' => 'tools/test-probe', 'proxy/cluster' => 'tools/test-proxy',
               'backup/bucket_pause' => 'tools/test-backup bucket_pause --tag ~long' }.freeze
   OTHERS = [
     './run-tests sanitizers', './run-tests searches', 'ctest --preset release --no-tests=error --label-regex full',
     'tools/test-standby', 'tools/record-reports --dry-run', 'tools/test-backup upstream debian13',
+    'tools/test-proxy debian13',
     *%w[bucket bucket_replica bucket_runs].map { |part| "tools/test-backup #{part} current-rclone" },
     *%w[puppet7 openvox8 openvox9 ruby2.7].map { |puppet| "tools/test-on #{puppet}" },
     'lab/outages --known --seed 1', 'lab/outages --pairs --seed 1 --count 13', 'lab/outages --seed 1 --count 5'

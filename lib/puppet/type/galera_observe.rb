@@ -59,6 +59,7 @@ Puppet::Type.newtype(:galera_observe) do
     | `read_only`, `weight` | `read_only` and `pc.weight` of a Primary server; else undef |
     | `sst_method` | its `wsrep_sst_method`; else undef |
     | `accounts_lost` | whether even `root` is missing from its table of accounts |
+    | `codes` | the codes of all faults and states that the watcher reports |
     | `duties` | by `Galera::Duty`, each `Galera::Duty_limit` that the watcher reports; undef without a watcher |
     | `writer` | whether the watcher reports this member as the writer |
     | `client_refusal` | why a Synced server that has served an ordinary client before is not seen to serve one now |
@@ -71,6 +72,8 @@ Puppet::Type.newtype(:galera_observe) do
     | `config_file`, `wsrep_provider` | the parameters of these names, or the files of this node: an option file that the server reads, and the library of Galera's package |
     | `datadir` | the data directory that was checked |
     | `sets_datadir` | whether `config_file` has to set that directory |
+    | `sst_default` | `mariabackup` if `config_file` records that as the cluster's choice |
+    | `has_backup_programs` | whether the programs for that method are installed |
     | `stunnel` | whether the program `stunnel` is installed, which rsync needs for encryption |
     | `own_max_connect_errors` | whether an option file or an argument of the server sets a lower `max_connect_errors` than the module |
     | `own_sync_binlog` | whether an option file or an argument of the server sets `sync_binlog` to a value other than 1 |

@@ -114,6 +114,11 @@ module PuppetX
         title ? [get("#{path_of(title)}/overview?#{age}")] : get("/plan/v1/overview?#{age}")['clusters']
       end
 
+      # Reports that this host reaches none of the cluster's watchers. Orchestrators before 0.6.0 ignore that.
+      def report_blind(title)
+        get("#{path_of(title)}/overview?blind=1")
+      end
+
       # How a cluster is, as soon as anything differs from revision +since+, or after +wait_ms+; with the revision.
       def news(title, since, wait_ms)
         all = get("/plan/v1/overview?#{since && "since=#{since}&"}wait_ms=#{wait_ms}", wait: wait_ms / 1000.0)

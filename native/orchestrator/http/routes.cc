@@ -138,6 +138,8 @@ Response overview(const Call& call) {
   const auto age = report_age(call);
   if (!age) return error_response(call.service, age.error());
   const std::string& title = call.segments.front();
+  // On this route, because it is the only one that sites allow their proxies.
+  if (call.request.peer && call.query.contains("blind")) call.service.record_blind_host(title, call.request.peer->certname, call.now);
   const boost::json::value json = call.service.overview(title, call.now, *age);
   return json.is_null() ? error_response(call.service, unknown_cluster(title)) : json_response(json);
 }

@@ -336,6 +336,16 @@ Result<Service::Watched> Service::watch(std::string_view peer, const values::Pro
   return watched;
 }
 
+void Service::record_blind_host(std::string_view title, const std::string& certname, Instant now) {
+  constexpr std::size_t kMaxHosts = 256;
+  Process* process = state_->served(title);
+  if (process == nullptr) return;
+  BlindHosts& hosts = process->blind_hosts;
+  hosts[certname] = now;
+  if (hosts.size() > kMaxHosts) hosts.erase(std::ranges::min_element(hosts, {}, &BlindHosts::value_type::second));
+  process->view.ages.clear();
+}
+
 std::optional<boost::json::value> Service::call(const Watched& watched, bool over) const {
   const auto found = state_->conversations.find(watched.key);
   const CallForRun call = found == state_->conversations.end() ? CallForRun{} : found->second.call;
@@ -357,10 +367,15 @@ std::optional<boost::json::value> Service::call(const Watched& watched, bool ove
 // ------------------------------------------------------------------------------------------------ what the plan makes of it
 
 values::Value Service::State::contacts(const Process& process, Instant now, std::chrono::milliseconds report_age) const {
+  boost::json::array blind;
+  for (const auto& [certname, reported] : process.blind_hosts) {
+    if (now <= reported + report_age) blind.emplace_back(certname);
+  }
   boost::json::array heard;
   for (const auto* conversation : present_members(process)) {
     heard.push_back(process_value(conversation->row().key));
     heard.push_back(Hearing(*conversation, now, report_age).about());
+    if (!blind.empty()) heard.back().as_object()["blind_hosts"] = blind;
   }
   const auto all = values::from_json(boost::json::object{{"__ptype", "Hash"}, {"__pvalue", std::move(heard)}}, process.program.get());
   PLAN_ASSERT(all.ok());

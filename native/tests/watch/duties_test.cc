@@ -97,6 +97,15 @@ TEST(Duties, AreNotReportedForStatesThatPass) {
   EXPECT_TRUE(assess(Seen(), {}).report.limits.empty());
 }
 
+TEST(Duties, StayWithADonorThatServesAlone) {
+  Situation it;
+  it.seen.answer.local_state = "Donor/Desynced";
+  EXPECT_NE(assess(it.seen, it.circumstances).refusal, "");
+  it.seen.verdicts["serves_alone"] = true;
+  EXPECT_EQ(assess(it.seen, it.circumstances).refusal, "");
+  EXPECT_EQ(assess(it.seen, it.circumstances).readers, Readers::open);
+}
+
 TEST(Duties, StayOnOneLineOfTheHealthPort) {
   Situation it = with_faults(faults().at("read_only"), faults().at("disk_full"));
   it.seen.answer.node_name = "db1\r\n";

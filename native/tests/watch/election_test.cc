@@ -21,7 +21,8 @@ class FakeCluster {
     Fitness fitness = Fitness::fit;
     Checked checked = Checked::steadily;
     bool in_component = true, port_open = true, writes = false, can_commit = true;
-    bool calm = true, sessions_end = true, was_cut = false;
+    bool calm = true, sessions_end = true, was_cut = false, must_stop = false;
+    std::size_t missing_proxies = 0;
   };
 
   FakeCluster() {
@@ -32,10 +33,11 @@ class FakeCluster {
   void start(Member& member) {
     const auto confirms = [this](const std::string& url) {
       const Member& asked = members.at(std::stoul(url));
-      return asked.port_open && (has(asked, Role::writer) || has(asked, Role::leaving));
+      const bool holds = asked.port_open && (has(asked, Role::writer) || has(asked, Role::leaving));
+      return holds ? std::optional(proxies_of(asked).reaching) : std::nullopt;
     };
-    const auto close = [&member](bool cut) {
-      member.was_cut |= cut;
+    const auto close = [&member](Closing closing) {
+      member.was_cut |= closing == Closing::cut;
       return member.sessions_end;
     };
     member.watcher.emplace(
@@ -74,12 +76,22 @@ class FakeCluster {
  private:
   static bool has(const Member& member, Role role) { return member.watcher && member.watcher->role() == role; }
 
+  [[nodiscard]] ProxyView proxies_of(const Member& member) const {
+    ProxyView view = proxies;
+    if (!view.any()) return view;
+    view.reaching = view.addresses.size() - member.missing_proxies;
+    view.some_missing = member.missing_proxies != 0;
+    view.all_have_route &= row.writer.node.empty() || members.at(std::stoul(row.writer.node)).missing_proxies == 0;
+    return view;
+  }
+
   void step(Member& member, const std::string& name, const WriterRow& read) {
     if (!member.watcher) return;
     const bool left = !read.writer.node.empty() && !members.at(std::stoul(read.writer.node)).in_component;
     const Fitness fitness = member.in_component ? member.fitness : Fitness::unfit;
-    const auto wanted =
-        member.watcher->step({read, left, {name, name, name}, fitness, member.checked, proxies, proxies.any()}, now_);
+    const auto wanted = member.watcher->step(
+        {read, left, {name, name, name}, fitness, member.checked, proxies_of(member), proxies.any(), member.must_stop},
+        now_);
     if (!wanted || !member.can_commit || wanted->version != row.version) return;
     row = *wanted;
     ++row.version;
@@ -276,7 +288,7 @@ TEST_F(Elections, TakeAReserveOrADoubtedMemberIfLoadBalancersReachNoOther) {
 
 class ProxiedElections : public Elections {
  protected:
-  ProxiedElections() { proxies = {.addresses = {"192.0.2.1"}, .all_have_route = true}; }
+  ProxiedElections() { proxies = {.addresses = {"192.0.2.1", "192.0.2.2"}, .all_have_route = true}; }
 };
 
 TEST_F(ProxiedElections, ServeUntilLongWorkHasEnded) {
@@ -318,6 +330,38 @@ TEST_F(ProxiedElections, ReplaceAWriterWithoutAWatcherOnlyWhenAProxyLosesIt) {
   EXPECT_EQ(writer_after(1s), "1");
 }
 
+TEST_F(ProxiedElections, DoNotWaitForLongWorkWhenTheServerMustStop) {
+  members[0].calm = members[0].sessions_end = false;
+  members[0].fitness = Fitness::leaving;
+  EXPECT_EQ(writer_after(5s), "0");
+  members[0].must_stop = true;
+  EXPECT_EQ(writer_after(4s), "1");
+}
+
+TEST_F(ProxiedElections, PreferAMemberThatAllProxiesReach) {
+  members[1].missing_proxies = 1;
+  members[0].in_component = false;
+  EXPECT_EQ(writer_after(1s), "2");
+  members[2].in_component = false;
+  EXPECT_EQ(writer_after(1s), "1");
+}
+
+TEST_F(ProxiedElections, LeaveAWriterThatAProxyHasLostForLongEvenForAReserve) {
+  members[0].missing_proxies = members[1].missing_proxies = 1;
+  members[2].fitness = Fitness::reserve;
+  EXPECT_EQ(writer_after(7s), "0");
+  EXPECT_EQ(writer_after(6s), "2");
+  const auto version = row.version;
+  run(10min);
+  EXPECT_EQ(row.version, version);
+}
+
+TEST_F(ProxiedElections, KeepTheWriterIfEachMemberLacksAProxy) {
+  for (auto& member : members) member.missing_proxies = 1;
+  run(10min);
+  EXPECT_EQ(row.version, 1);
+}
+
 TEST(CheckPace, DistinguishesALoadBalancerFromASingleRequest) {
   CheckPace pace;
   const CheckPace::Time begin{};
@@ -351,7 +395,8 @@ TEST_F(Elections, AlwaysEndWithOneWriterThatStays) {
                 mostly(),
                 mostly(),
                 mostly()};
-      proxies = round % 2 == 0 ? ProxyView{} : ProxyView{.addresses = {"192.0.2.1"}};
+      proxies = round % 2 == 0 ? ProxyView{} : ProxyView{.addresses = {"192.0.2.1", "192.0.2.2"}};
+      member.missing_proxies = mostly() ? 0 : 1;
       if (!mostly()) member.watcher.reset();
       if (!mostly()) start(member);
       if (!mostly()) switch_to(std::to_string(random() % 4));

@@ -45,6 +45,25 @@ TEST_F(ProxyChecks, ReportOnlyAFaultThatLasts) {
   EXPECT_TRUE(proxies_.report(now_ + 25h).empty());
 }
 
+TEST_F(ProxyChecks, CountThoseThatReachThisMember) {
+  check(0s, "proxy=a");
+  check(4s, "proxy=b", "192.0.2.2");
+  EXPECT_EQ(proxies_.view(now_).reaching, 2U);
+  EXPECT_FALSE(proxies_.view(now_).some_missing);
+  EXPECT_EQ(proxies_.view(now_ + 2s).reaching, 1U);
+  EXPECT_TRUE(proxies_.view(now_ + 2s).some_missing);
+  EXPECT_EQ(proxies_.addresses(now_ + 1h).size(), 2U);
+}
+
+TEST_F(ProxyChecks, ReportAPortThatStaysFull) {
+  check(0s, "proxy=a&free=1");
+  check(3s, "proxy=a&free=0");
+  EXPECT_FALSE(proxies_.report(now_).at("a").full);
+  check(4s, "proxy=a&free=10&read_free=0");
+  EXPECT_TRUE(proxies_.report(now_).at("a").full);
+  EXPECT_FALSE(proxies_.report(now_ + 1min).at("a").full);
+}
+
 TEST_F(ProxyChecks, EndWhenTheProxyItselfSignsOff) {
   check(0s, "proxy=a");
   check(1s, "proxy=a&removed=1", "192.0.2.9");

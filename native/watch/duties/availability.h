@@ -16,6 +16,7 @@ struct Availability {
   std::string cause = "fault";  // for the plan; or "available", "donor", "read_only", "draining", "disabled"
   std::string state = {};       // for galera::haproxy: see Elector::answer_load_balancer
   std::string duties = {};      // see duty_header()
+  std::size_t proxies = 0;      // for other members: how many reach this one
 };
 
 // `drained`: the InvocationID of a server that is being drained

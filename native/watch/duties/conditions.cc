@@ -41,8 +41,9 @@ void detect_in_primary(const Seen& seen, const AvailabilityRules& rules, Conditi
   const std::int64_t lag = seen.replication.value_or(Replication{}).lag_seconds;
   const bool brief = seen.replication && seen.replication->desynced_seconds < kBriefDonorSeconds;
   found.donor = seen.answer.local_state == "Donor/Desynced";
-  found.brief_donor = found.donor && !rules.when_donor && brief;
-  found.long_donor = found.donor && !rules.when_donor && !brief;
+  const bool withdraws = found.donor && !rules.when_donor && !seen.verdicts.contains("serves_alone");
+  found.brief_donor = withdraws && brief;
+  found.long_donor = withdraws && !brief;
   found.desynced_and_behind = found.donor && lag >= kMaxDesyncedLagSeconds;
   found.stays_desynced =
       found.desynced_and_behind || (seen.replication && seen.replication->desynced_seconds >= kMaxDesyncedSeconds);

@@ -16,14 +16,14 @@ namespace plan::watch {
 
 class ClientSockets {
  public:
-  // The connections of this process with these IP addresses
-  ClientSockets(int pid, const std::set<std::string>& peers);
+  // The connections of this process from these IP addresses to this port; 0: to any port
+  ClientSockets(int pid, int port, const std::set<std::string>& peers);
   // Releases all of them, also those that a killed watcher has left held.
   ~ClientSockets();
   ClientSockets(const ClientSockets&) = delete;
   ClientSockets& operator=(const ClientSockets&) = delete;
 
-  // `peer`: "ADDRESS:PORT"
+  // `peer`: "ADDRESS:PORT", or "ADDRESS:" for all its connections
   void hold(const std::string& peer) const;
   void release(const std::string& peer) const;
   // Why no socket can be held; empty if they can.

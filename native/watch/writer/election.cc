@@ -115,16 +115,19 @@ Offer Election::offer(const Input& input, Time now) const {
 bool Election::accepts_offer(const Input& input, Time now) const {
   const WriterRow& row = input.row;
   if (row.offered == Offer::none || !row.successor.empty() || input.checked != Checked::steadily) return false;
-  if (row.offered == Offer::patient) return is_ideal(input) && now >= serving_since_.value_or(now) + kProbation;
+  const auto loses_no_proxy = [&] { return input.proxies.reaching >= probes_.ask_writer(row.writer.url).value_or(0); };
+  if (row.offered == Offer::patient) {
+    return is_ideal(input) && now >= serving_since_.value_or(now) + kProbation && loses_no_proxy();
+  }
   const bool is_better = input.fitness == Fitness::fit || input.fitness == Fitness::reserve ||
                          (input.fitness == Fitness::doubted && !input.proxies.all_have_route);
-  return is_better && now >= row_since_ + handicap(input.fitness);
+  return is_better && now >= row_since_ + handicap(input.fitness) && loses_no_proxy();
 }
 
 std::optional<WriterRow> Election::leave(const Input& input, Time now) {
   const WriterRow& row = input.row;
   const auto keep_row = [&] { return row.challenged ? std::optional(with_challenge(row, false)) : std::nullopt; };
-  const bool forced = row.forced || input.proxies.cut_off;
+  const bool forced = row.forced || input.proxies.cut_off || input.must_stop;
   hands_over_ = true;
   if (role_ != Role::leaving && role_ != Role::former) {
     role_ = Role::writer;
@@ -144,11 +147,12 @@ std::optional<WriterRow> Election::leave(const Input& input, Time now) {
 bool Election::clients_have_left(const Input& input, bool forced, Time now) {
   if (!input.only_proxies && probes_.has_local_writes()) last_write_ = now;
   const bool quiet = input.only_proxies || now >= std::min(last_write_ + kQuiet, role_since_ + handover_timeout_);
+  const Closing closing = forced ? Closing::final : Closing::tentative;
   // A client that is disconnected too early would be sent here again.
-  if (!input.proxies.any() || (!input.proxies.route_here && probes_.close_sessions(false))) return quiet;
+  if (!input.proxies.any() || (!input.proxies.route_here && probes_.close_sessions(closing))) return quiet;
   if (now < role_since_ + (forced ? kMinClosingTime : std::max(handover_timeout_, kMinClosingTime))) return false;
   if (forced) {
-    probes_.close_sessions(true);
+    probes_.close_sessions(Closing::cut);
   } else {
     role_ = Role::writer;
     next_attempt_ = now + kUntilNextAttempt;
@@ -160,6 +164,7 @@ std::optional<WriterRow> Election::follow(const Input& input, Time now) {
   if (input.checked == Checked::never || !takes_clients(input.fitness)) return std::nullopt;
   WriterRow row = input.row;
   const WriterRow claim{row.version, input.self};
+  const auto delay = handicap(input.fitness) + (input.proxies.some_missing ? kProxyHandicap : Time::duration());
   if (vacant_since_) {
     displaces_ = false;
     const bool first = row.version == 0 ? !has_known_writer_ : is_ideal(input);
@@ -167,25 +172,38 @@ std::optional<WriterRow> Election::follow(const Input& input, Time now) {
     // A server that leaves does not change the row, but its health port stops confirming it.
     const bool due = preferred || now >= std::max(row_since_, last_confirmed_) + kHeadStart;
     // Galera may take longer than the head start to notice a crash, so the handicap counts from its new view.
-    const bool may_claim = row.successor == input.self.member || now >= *vacant_since_ + handicap(input.fitness);
+    const bool may_claim = row.successor == input.self.member || now >= *vacant_since_ + delay;
     return due && may_claim ? std::optional(claim) : std::nullopt;
   }
   if (row.challenged) {
-    if (now < row_since_ + kAnswerTime + handicap(input.fitness)) return std::nullopt;
+    if (now < row_since_ + kAnswerTime + delay) return std::nullopt;
     // A lock may have kept the writer from answering.
     displaces_ = input.proxies.any();
     return is_confirmed(input) ? with_challenge(row, false) : claim;
   }
-  if (accepts_offer(input, now)) {
-    row.successor = input.self.member;
-    return row;
+  if (!accepts_offer(input, now)) {
+    if (should_challenge(input, now)) return with_challenge(row, true);
+    if (!should_take_over(input, now)) return std::nullopt;
   }
-  return should_challenge(input, now) ? std::optional(with_challenge(row, true)) : std::nullopt;
+  row.successor = input.self.member;
+  return row;
 }
 
-bool Election::is_confirmed(const Input& input) const {
+bool Election::is_confirmed(const Input& input) {
+  writers_proxies_ = 0;
   if (input.only_proxies && input.proxies.all_have_route && !input.row.forced) return true;
-  return probes_.confirms_writer(input.row.writer.url);
+  const auto answer = probes_.ask_writer(input.row.writer.url);
+  writers_proxies_ = answer.value_or(0);
+  return answer.has_value();
+}
+
+// Each such move gains a proxy, and an offer loses none, so the row cannot go back and forth.
+bool Election::should_take_over(const Input& input, Time now) {
+  const bool is_sound = input.fitness == Fitness::fit || input.fitness == Fitness::reserve;
+  const bool gains =
+      !input.proxies.all_have_route && writers_proxies_ != 0 && input.proxies.reaching > writers_proxies_;
+  if (!is_sound || !gains || !input.row.successor.empty()) better_since_ = now;
+  return now >= std::max(row_since_, better_since_) + Proxies::kTolerance + handicap(input.fitness);
 }
 
 bool Election::should_challenge(const Input& input, Time now) {

@@ -7,7 +7,8 @@
 //                     transactions, and vacates the row. If they do not end in time, it serves again and tries later.
 //                     For the clients of other load balancers, it only waits until they have stopped writing.
 //                     One that is less fit, or that load balancers no longer check, first only offers the row, and
-//                     hands over when a better member names itself as the successor.
+//                     hands over when a better member names itself as the successor. A member that more proxies
+//                     reach does that without an offer.
 //   it has left       Galera's Primary component no longer has its server.
 //   it is challenged  Another member finds that its health port does not confirm it, and marks the row. A working
 //                     writer removes the mark in time, so a firewall between members does not move it. Nobody
@@ -62,6 +63,12 @@ enum class Role : std::uint8_t {
   former,   // it has handed over, and its remaining clients may finish
 };
 
+enum class Closing : std::uint8_t {
+  tentative,  // between two transactions; the handover may be abandoned
+  final,      // between two transactions
+  cut,
+};
+
 class Election {
  public:
   using Time = std::chrono::steady_clock::time_point;
@@ -78,7 +85,8 @@ class Election {
   static constexpr std::chrono::seconds kMaxStepGap{5};  // after a longer one, the watcher may have missed checks
   static constexpr std::chrono::seconds kClaimTime{1};
   static constexpr std::chrono::seconds kMinClosingTime{3};
-  static constexpr std::chrono::seconds kUntilNextAttempt{10};  // after a handover that has timed out
+  static constexpr std::chrono::seconds kUntilNextAttempt{10};     // after a handover that has timed out
+  static constexpr std::chrono::milliseconds kProxyHandicap{500};  // short, since a dead proxy gives it to all members
 
   struct Input {
     WriterRow row;
@@ -88,14 +96,16 @@ class Election {
     Checked checked = Checked::never;
     ProxyView proxies = {};
     bool only_proxies = false;  // no other kind of load balancer checks this member
+    bool must_stop = false;     // the server stops within seconds
   };
 
   // These take time, so they are called only when their answer matters.
   struct Probes {
-    std::function<bool(const std::string& url)> confirms_writer;
+    // Nothing unless that member confirms that it is the writer. Else how many proxies reach it; 0 if it does not say.
+    std::function<std::optional<std::size_t>(const std::string& url)> ask_writer;
     std::function<bool()> has_local_writes;  // open ones, or any since the last call
     std::function<bool()> is_calm;           // see WriterSessions
-    std::function<bool(bool cut)> close_sessions;
+    std::function<bool(Closing)> close_sessions;
   };
 
   Election(std::chrono::seconds handover_timeout, Probes probes);
@@ -120,7 +130,8 @@ class Election {
   [[nodiscard]] bool accepts_offer(const Input& input, Time now) const;
   bool clients_have_left(const Input& input, bool forced, Time now);
   bool should_challenge(const Input& input, Time now);
-  [[nodiscard]] bool is_confirmed(const Input& input) const;
+  bool is_confirmed(const Input& input);
+  bool should_take_over(const Input& input, Time now);
 
   std::chrono::seconds handover_timeout_;
   Probes probes_;
@@ -134,8 +145,9 @@ class Election {
   bool displaces_ = false;  // its last claim was against a writer that may still have clients
   std::optional<WriterRow> row_;
   std::optional<WriterRow> proposed_;  // the row as the last step's write would leave it
-  Time row_since_{}, last_confirmed_{};
-  int challenges_ = 0;  // answered ones of any member, since the health port last confirmed this writer
+  Time row_since_{}, last_confirmed_{}, better_since_{};
+  std::size_t writers_proxies_ = 0;  // from the last is_confirmed()
+  int challenges_ = 0;               // answered ones of any member, since the health port last confirmed this writer
 };
 
 }  // namespace plan::watch

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "transport/plain_http.h"
+#include "watch/keepalive.h"
 
 namespace plan::watch {
 namespace {
@@ -12,11 +13,15 @@ constexpr std::chrono::milliseconds kPeriod{250};
 constexpr std::chrono::milliseconds kUrgentPeriod{50};  // while clients wait
 constexpr std::chrono::milliseconds kMemberTimeout{500};
 constexpr std::chrono::seconds kUntilFailure{10};  // writes wait for seconds whenever a member fails
-constexpr int kMaxWrites = 3;                      // in one step; the first creates the table and then claims the row
+constexpr std::chrono::seconds kExpiryPeriod{4};
+constexpr int kMaxWrites = 3;  // in one step; the first creates the table and then claims the row
 constexpr std::array kReaderStates{"/closed", "/keep", "/last/keep", "/open"};
 
-bool confirms_writer(const std::string& url) {
-  return transport::answers_ok(url + std::string(Elector::kMembersPath), kMemberTimeout);
+std::optional<std::size_t> ask_writer(const std::string& url) {
+  const auto count =
+      transport::fetch_header(url + std::string(Elector::kMembersPath), "Galera-Proxies", kMemberTimeout);
+  if (!count) return std::nullopt;
+  return static_cast<std::size_t>(integer_of(*count));
 }
 
 // The member's state may be newer than its last step.
@@ -32,8 +37,11 @@ Elector::Elector(std::uint16_t health_port, std::chrono::seconds handover_timeou
       term_(runs + "/writer-term", [this](const std::string& statements) { return table_.run(statements); }),
       election_(
           handover_timeout,
-          {confirms_writer, [this] { return table_.has_local_writes(); }, [this] { return term_.sessions().is_calm(); },
-           [this](bool cut) { return cut ? term_.sessions().close_all() : term_.sessions().close_idle(); }}) {}
+          {ask_writer, [this] { return table_.has_local_writes(); }, [this] { return term_.sessions().is_calm(); },
+           [this](Closing closing) {
+             WriterSessions& sessions = term_.sessions();
+             return closing == Closing::cut ? sessions.close_all() : sessions.close_idle(closing == Closing::tentative);
+           }}) {}
 
 Elector::~Elector() { stop(); }
 
@@ -119,7 +127,10 @@ Availability Elector::answer_member(Fitness fitness) {
   // Proxies keep a writer that cannot be checked by themselves, and a forced switchover must be able to move it.
   const bool abstains = fitness == Fitness::unknown && checks().only_proxies;
   const bool holds = !abstains && (role == Role::claiming || role == Role::writer || role == Role::leaving);
-  return {holds, holds ? "Confirmed." : "Not confirmed."};
+  Availability answer{holds, holds ? "Confirmed." : "Not confirmed."};
+  // A writer with wrong data gives way to any successor.
+  if (fitness != Fitness::damaged) answer.proxies = checks().proxies.reaching;
+  return answer;
 }
 
 WriterReport Elector::report(Fitness fitness) const {
@@ -145,7 +156,9 @@ void Elector::run(const std::function<Member()>& member) {
     const auto began = Clock::now();
     const Election::Input input = checks();
     lock.unlock();
-    const Status outcome = step(member(), input);
+    const Member present = member();
+    expire_lost_sessions(present);
+    const Status outcome = step(present, input);
     lock.lock();
     publish(outcome);
     const bool no_route = input.proxies.any() && !input.proxies.route_here && !input.proxies.route_elsewhere;
@@ -154,10 +167,26 @@ void Elector::run(const std::function<Member()>& member) {
   }
 }
 
+void Elector::expire_lost_sessions(const Member& member) {
+  const auto now = Clock::now();
+  if (now < next_expiry_ || !member.seen || member.seen->pid == 0) return;
+  next_expiry_ = now + kExpiryPeriod;
+  std::unique_lock lock(mutex_);
+  const auto addresses = proxies_.addresses(now);
+  lock.unlock();
+  if (addresses.empty()) return;
+  if (const auto error = expire_lost_clients(member.seen->pid, member.seen->answer.port, addresses)) {
+    expiry_failure_.say(Level::warning,
+                        "cannot enable keepalives, so a session that a proxy has dropped can keep its locks "
+                        "for hours; set tcp_keepalive_time in MariaDB: " +
+                            error.message());
+  }
+}
+
 // After a write it reads again, so that the health port shows the result at once.
 Status Elector::step(const Member& member, Election::Input input) {
   holder_.clear();
-  term_.prepare(member.seen ? member.seen->pid : 0, input.proxies);
+  term_.prepare(member.seen ? member.seen->pid : 0, member.seen ? member.seen->answer.port : 0, input.proxies);
   // An unfit writer still closes its sessions when it has a successor.
   const bool has_sessions = term_.is_open() && member.seen && member.seen->answer.cluster_status == "Primary";
   if (member.fitness == Fitness::unknown || (member.fitness == Fitness::unfit && !has_sessions)) {
@@ -165,6 +194,7 @@ Status Elector::step(const Member& member, Election::Input input) {
     return Done{};
   }
   input.fitness = member.fitness;
+  input.must_stop = member.must_stop;
   for (int writes = 0; writes < kMaxWrites; ++writes) {
     const auto self = table_.open(*member.seen);
     const auto row = self ? table_.read() : Result<WriterRow>(self.error());

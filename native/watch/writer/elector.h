@@ -31,6 +31,7 @@ class Elector {
     std::optional<Seen> seen;
     Fitness fitness = Fitness::unfit;
     Readers readers = Readers::closed;
+    bool must_stop = false;
   };
 
   // `cards`, `runs`: the watcher's directories in /var/lib and /run
@@ -62,6 +63,7 @@ class Elector {
   [[nodiscard]] std::string proxy_state(const Member& member) const;
   void publish(const Status& outcome);
   void activate();
+  void expire_lost_sessions(const Member& member);
 
   // The thread's
   WriterTable table_;
@@ -69,7 +71,8 @@ class Elector {
   Election election_;
   std::string holder_;
   std::optional<Clock::time_point> failing_since_;
-  Topic failure_;
+  Clock::time_point next_expiry_{};
+  Topic failure_, expiry_failure_;
 
   mutable std::mutex mutex_;  // guards all below
   std::condition_variable wakeup_;

@@ -21,6 +21,7 @@ struct ProxyCheck {
   bool falls_back = false;  // no watcher confirms the route
   bool removed = false;     // this is its last request
   bool knows_last = false;  // one of 0.5.0 would have no reader left if all members were the last choice
+  bool full = false;        // one of its ports takes no more clients
 };
 
 // Nothing for the check of any other load balancer.
@@ -32,7 +33,9 @@ struct ProxyView {
   bool all_have_route = false;
   bool route_here = false;
   bool route_elsewhere = false;
-  bool cut_off = false;  // none of them reaches this member's client port
+  bool cut_off = false;       // none of them reaches this member's client port
+  std::size_t reaching = 0;   // how many do
+  bool some_missing = false;  // one of them does not, or another proxy has fallen silent
 
   [[nodiscard]] bool any() const { return !addresses.empty(); }
 };
@@ -44,17 +47,20 @@ class Proxies {
   static constexpr std::size_t kMaxProxies = 256;       // for one more, the one that has been silent longest is dropped
   static constexpr std::chrono::seconds kRecent{5};     // of a check
   static constexpr std::chrono::seconds kTolerance{8};  // a shorter fault is a handover or a restart
+  static constexpr std::chrono::seconds kUntilFull{3};
   static constexpr std::chrono::hours kMemory{24};
 
   void record(const std::string& address, const ProxyCheck& check, Time now);
   [[nodiscard]] ProxyView view(Time now) const;
   [[nodiscard]] ProxyReports report(Time now) const;
+  // Also of the silent ones
+  [[nodiscard]] std::set<std::string> addresses(Time now) const;
 
  private:
   struct Proxy {
     std::string address;
     ProxyCheck check;
-    Time checked, reached, routed, confirmed;  // when each was last true
+    Time checked, reached, routed, confirmed, had_room;  // when each was last true
   };
 
   std::map<std::string, Proxy> proxies_;

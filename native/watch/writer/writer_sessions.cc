@@ -1,5 +1,6 @@
 #include "watch/writer/writer_sessions.h"
 
+#include <algorithm>
 #include <thread>
 #include <utility>
 
@@ -9,16 +10,23 @@ namespace plan::watch {
 namespace {
 
 constexpr std::chrono::milliseconds kLongWork{1000};
+constexpr std::chrono::milliseconds kSlowStatement{250};
 constexpr std::chrono::milliseconds kCalmTime{1500};
+// After an abandoned attempt, the next few aim at the pause between two steps of a job. Then the handover waits for
+// the end of that job, since each attempt delays new connections.
+constexpr int kAimedAttempts = 3;
+constexpr std::chrono::milliseconds kEndOfJob{10'000};
+constexpr std::chrono::milliseconds kUntilBusyOnes{300};
 constexpr std::chrono::milliseconds kClosingSlice{150};
 constexpr std::chrono::milliseconds kInnodbRefresh{110};  // of INNODB_TRX, if nobody has read it for so long
 constexpr std::chrono::microseconds kTimeForOneStatement{300};
 constexpr std::size_t kMaxAwaited = 5;
+constexpr std::size_t kMaxHostLength = 63;  // PROCESSLIST cuts "NAME:PORT" here
 
 // A connection that never logs in is a check of the port.
 constexpr const char* kSessionList =
     "SELECT ID, USER, HOST, QUERY_ID, COMMAND = 'Sleep' OR (USER = 'unauthenticated user' AND TIME_MS >= 1000), TIME_MS"
-    " FROM information_schema.PROCESSLIST WHERE HOST LIKE '%:%' AND USER <> 'galera_probe'"
+    " FROM information_schema.PROCESSLIST WHERE HOST NOT IN ('', 'localhost') AND USER <> 'galera_probe'"
     " AND COMMAND NOT IN ('Binlog Dump', 'Killed') AND ID > ";
 // In whole seconds, of the system's time zone
 constexpr const char* kTransactionAges =
@@ -33,14 +41,14 @@ constexpr const char* kLockHolders =
 // test and its first statement. Clients that connect for one request get time to leave by themselves.
 std::chrono::milliseconds idle_limit(std::chrono::steady_clock::duration closing) {
   using namespace std::chrono_literals;
-  if (closing < 300ms) return 500ms;
+  if (closing < kUntilBusyOnes) return 500ms;
   return closing < 900ms ? 20ms : 0ms;
 }
 
 }  // namespace
 
-WriterSessions::WriterSessions(RunSql run, LockPlugin& plugin, int pid, std::int64_t last_other_id)
-    : run_(std::move(run)), plugin_(plugin), pid_(pid), last_other_id_(last_other_id) {}
+WriterSessions::WriterSessions(RunSql run, LockPlugin& plugin, int pid, int port, std::int64_t last_other_id)
+    : run_(std::move(run)), plugin_(plugin), pid_(pid), port_(port), last_other_id_(last_other_id) {}
 
 std::optional<WriterSessions::Figures> WriterSessions::read_figures(const char* query) {
   const SqlResult result = run_(query);
@@ -59,12 +67,28 @@ std::optional<WriterSessions::Figures> WriterSessions::read_locks() {
 }
 
 // A host that does not resolve counts as a proxy, which would otherwise cut its session at any moment.
-std::optional<std::string> WriterSessions::proxy_address(const std::string& host) {
-  if (!resolved_.contains(host)) resolved_[host] = addresses_of(host);
-  for (const auto& address : resolved_[host]) {
-    if (proxies_.contains(address)) return address;
+std::set<std::string> WriterSessions::peers_with_name(const std::string& name, const std::string& port) {
+  if (!resolved_.contains(name)) resolved_[name] = addresses_of(name);
+  std::set<std::string> peers;
+  for (const auto& address : proxies_) {
+    if (resolved_[name].empty() || resolved_[name].contains(address)) peers.insert(address + port);
   }
-  return resolved_[host].empty() ? std::optional(host) : std::nullopt;
+  return peers;
+}
+
+std::set<std::string> WriterSessions::peers_with_cut_name(const std::string& name) {
+  std::set<std::string> peers;
+  for (const auto& address : proxies_) {
+    if (!proxy_names_.contains(address)) proxy_names_[address] = host_name_of(address);
+    if (proxy_names_[address].empty() || proxy_names_[address].starts_with(name)) peers.insert(address + ":");
+  }
+  return peers;
+}
+
+std::set<std::string> WriterSessions::peers_of(const Entries& entries) {
+  std::set<std::string> peers;
+  for (const auto& [id, entry] : entries) peers.insert(entry.peers.begin(), entry.peers.end());
+  return peers;
 }
 
 std::optional<WriterSessions::Entries> WriterSessions::list() {
@@ -72,18 +96,21 @@ std::optional<WriterSessions::Entries> WriterSessions::list() {
   if (!result.ok()) return std::nullopt;
   Entries entries;
   for (const auto& row : result.rows) {
-    const auto colon = row.at(2).rfind(':');
-    const std::string host = row.at(2).substr(0, colon);
-    if (const auto address = proxy_address(host)) {
-      entries[integer_of(row.at(0))] = {printable(row.at(1) + "@" + host), *address + row.at(2).substr(colon),
-                                        row.at(3), row.at(4) == "1", std::chrono::milliseconds(integer_of(row.at(5)))};
-    }
+    const std::string& host = row.at(2);
+    const bool is_cut = host.size() >= kMaxHostLength;
+    const auto colon = host.rfind(':');
+    if (!is_cut && colon == std::string::npos) continue;  // a thread of the server, such as an event's
+    const std::string name = host.substr(0, colon);
+    auto peers = is_cut ? peers_with_cut_name(name) : peers_with_name(name, host.substr(colon));
+    if (peers.empty()) continue;
+    entries[integer_of(row.at(0))] = {printable(row.at(1) + "@" + name), row.at(3), std::move(peers), row.at(4) == "1",
+                                      std::chrono::milliseconds(integer_of(row.at(5)))};
   }
   return entries;
 }
 
 bool WriterSessions::is_calm() {
-  closing_since_.reset();
+  if (std::exchange(closing_since_, std::nullopt)) ++abandoned_attempts_;
   auto locks = read_locks();
   auto ages = read_figures(kTransactionAges);
   const auto entries = list();
@@ -97,7 +124,9 @@ bool WriterSessions::is_calm() {
   for (const auto& [id, named] : *locks) {
     if (named != 0) locked_since_.try_emplace(id, now);
   }
-  awaited_.clear();
+  std::erase_if(slow_, [&](auto id) { return !entries->contains(id); });
+  std::vector<AwaitedSession> awaited;
+  std::set<std::int64_t> beginning;
   for (const auto& [id, entry] : *entries) {
     const bool lasts = entry.time >= kLongWork;
     const char* work = nullptr;
@@ -105,28 +134,50 @@ bool WriterSessions::is_calm() {
       work = "lock";
     if (ages->contains(id) && (lasts || ages->at(id) >= 2)) work = "transaction";
     if (lasts && !entry.sleeps) work = "statement";
-    if (work != nullptr && awaited_.size() < kMaxAwaited) awaited_.push_back({id, entry.account, work});
+    if (work != nullptr) slow_.insert(id);
+    if (work != nullptr && awaited.size() < kMaxAwaited) awaited.push_back({id, entry.account, work});
+    if ((!entry.sleeps && entry.time >= kSlowStatement) || (ages->contains(id) && ages->at(id) > 0))
+      beginning.insert(id);
   }
-  if (!awaited_.empty()) calm_since_ = now;
-  return now >= calm_since_ + kCalmTime;
+  const bool has_just_ended = std::exchange(had_long_work_, !awaited.empty()) && awaited.empty();
+  if (!awaited.empty()) {
+    calm_since_ = now;
+    awaited_ = std::move(awaited);
+  }
+  const bool aims = has_just_ended && abandoned_attempts_ > 0 && abandoned_attempts_ <= kAimedAttempts;
+  if (!aims && now < calm_since_ + (abandoned_attempts_ == 0 ? kCalmTime : kEndOfJob)) return false;
+  awaited_.clear();
+  slow_.merge(beginning);
+  return true;
 }
 
-bool WriterSessions::close_idle() {
-  closing_since_ = closing_since_.value_or(Clock::now());
+// Leaves the sessions whose turn it is, and returns how long they must have been idle.
+std::chrono::milliseconds WriterSessions::select_for_closing(Entries& entries, bool slow_first) {
+  const auto is_slow = [this](const auto& one) { return slow_.contains(one.first); };
+  const bool only_slow = slow_first && std::ranges::any_of(entries, is_slow);
+  const bool is_new_group = std::exchange(closes_slow_, only_slow) != only_slow;
+  closing_since_ = is_new_group ? Clock::now() : closing_since_.value_or(Clock::now());
+  const auto idle = idle_limit(Clock::now() - *closing_since_ + (only_slow ? kUntilBusyOnes : Clock::duration()));
+  std::erase_if(entries, [&](const auto& one) {
+    return (only_slow && !is_slow(one)) || (idle.count() != 0 && (!one.second.sleeps || one.second.time < idle));
+  });
+  return idle;
+}
+
+bool WriterSessions::close_idle(bool can_be_abandoned) {
   std::this_thread::sleep_until(transactions_read_ + kInnodbRefresh);
   auto held = list();
   if (!held || held->empty()) return held.has_value();
-  const auto idle = idle_limit(Clock::now() - *closing_since_);
+  const auto idle = select_for_closing(*held, can_be_abandoned);
   const bool all = idle.count() == 0;
-  std::erase_if(*held, [&](const auto& one) { return !all && (!one.second.sleeps || one.second.time < idle); });
   if (held->empty()) return false;
 
-  const ClientSockets sockets(pid_, proxies_);
+  const ClientSockets sockets(pid_, port_, proxies_);
   if (!sockets.failure().empty()) {
     unheld_.say(Level::warning, "a handover can cut a transaction that has just begun, because pidfd_getfd fails: " +
                                     sockets.failure());
   }
-  for (const auto& [id, entry] : *held) sockets.hold(entry.peer);
+  for (const auto& peer : peers_of(*held)) sockets.hold(peer);
   auto transactions = read_figures(kTransactionAges);
   transactions_read_ = Clock::now();
   if (!transactions) return false;
@@ -147,6 +198,7 @@ void WriterSessions::close_round(const ClientSockets& sockets, Entries& held, co
   const auto entries = list();
   if (!locks || !entries) return held.clear();
   Entries left;
+  Entries waiting;
   for (const auto& [id, entry] : *entries) {
     const auto before = held.find(id);
     if (before == held.end()) continue;
@@ -155,12 +207,13 @@ void WriterSessions::close_round(const ClientSockets& sockets, Entries& held, co
       run_("KILL CONNECTION " + std::to_string(id));  // it may have ended, and the next list shows if it has not
     } else {
       left[id] = entry;
-      if (still) sockets.release(entry.peer);
+      if (still) waiting[id] = entry;
     }
   }
+  for (const auto& peer : peers_of(waiting)) sockets.release(peer);
   std::this_thread::sleep_for(kTimeForOneStatement);
   held = std::move(left);
-  for (const auto& [id, entry] : held) sockets.hold(entry.peer);
+  for (const auto& peer : peers_of(held)) sockets.hold(peer);
 }
 
 bool WriterSessions::close_all() {

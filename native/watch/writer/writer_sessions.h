@@ -23,14 +23,16 @@ namespace plan::watch {
 
 class WriterSessions {
  public:
-  // `pid`: of the server. Sessions up to `last_other_id` are left alone.
-  WriterSessions(RunSql run, LockPlugin& plugin, int pid, std::int64_t last_other_id);
+  // `pid`, `port`: of the server. Sessions up to `last_other_id` are left alone.
+  WriterSessions(RunSql run, LockPlugin& plugin, int pid, int port, std::int64_t last_other_id);
 
   void add_proxies(const std::set<std::string>& addresses) { proxies_.insert(addresses.begin(), addresses.end()); }
 
   // Call these repeatedly. Each returns false if the server does not answer.
-  bool is_calm();     // no session has had long work for a moment
-  bool close_idle();  // true when none is left
+  bool is_calm();  // no session has had long work for a moment
+  // True when none is left. If the handover `can_be_abandoned`, sessions that may cause that are closed first, so that
+  // it does not close the others in vain.
+  bool close_idle(bool can_be_abandoned);
   bool close_all();
 
   [[nodiscard]] const std::vector<AwaitedSession>& awaited() const { return awaited_; }
@@ -39,7 +41,8 @@ class WriterSessions {
   using Clock = std::chrono::steady_clock;
 
   struct Entry {
-    std::string account, peer, query_id;
+    std::string account, query_id;
+    std::set<std::string> peers;  // for ClientSockets; several if its host name is ambiguous
     bool sleeps = false;
     std::chrono::milliseconds time{};  // in its present state
   };
@@ -47,7 +50,10 @@ class WriterSessions {
   using Figures = std::map<std::int64_t, std::int64_t>;  // by session
 
   std::optional<Entries> list();
-  std::optional<std::string> proxy_address(const std::string& host);
+  std::set<std::string> peers_with_name(const std::string& name, const std::string& port);
+  std::set<std::string> peers_with_cut_name(const std::string& name);
+  static std::set<std::string> peers_of(const Entries& entries);
+  std::chrono::milliseconds select_for_closing(Entries& entries, bool slow_first);
   std::optional<Figures> read_figures(const char* query);
   std::optional<Figures> read_locks();
   void close_round(const ClientSockets& sockets, Entries& held, const Figures& transactions,
@@ -55,10 +61,14 @@ class WriterSessions {
 
   const RunSql run_;
   LockPlugin& plugin_;
-  const int pid_;
+  const int pid_, port_;
   const std::int64_t last_other_id_;
   std::set<std::string> proxies_;
   std::map<std::string, std::set<std::string>> resolved_;
+  std::map<std::string, std::string> proxy_names_;  // by address
+  std::set<std::int64_t> slow_;                     // sessions that have had long work, or may just begin some
+  int abandoned_attempts_ = 0;
+  bool had_long_work_ = false, closes_slow_ = false;
   bool sees_locks_ = true;
   Clock::time_point calm_since_ = Clock::now(), transactions_read_{};
   std::optional<Clock::time_point> closing_since_;

@@ -9,7 +9,7 @@ WriterTerm::WriterTerm(std::string file, RunSql run) : file_(std::move(file)), r
   std::ifstream saved(file_);
   open_ = static_cast<bool>(saved >> pid_ >> last_other_id_);
   for (std::string address; saved >> address;) proxies_.insert(address);
-  if (open_) const ClientSockets released(pid_, proxies_);
+  if (open_) const ClientSockets released(pid_, port_, proxies_);
 }
 
 void WriterTerm::set_open(bool open) {
@@ -24,7 +24,8 @@ void WriterTerm::set_open(bool open) {
   if (!saved.flush()) say(Level::warning, "cannot write " + file_);
 }
 
-void WriterTerm::prepare(int pid, const ProxyView& proxies) {
+void WriterTerm::prepare(int pid, int port, const ProxyView& proxies) {
+  if (port != 0) port_ = port;
   if (pid != 0 && std::exchange(pid_, pid) != pid) {
     sessions_.reset();
     set_open(false);
@@ -46,7 +47,7 @@ void WriterTerm::follow(const Election& election, const Election::Input& input,
   } else if (open_ && wanted && wanted->writer.node.empty()) {
     set_open(false);
   } else if (open_ && !holder.empty() && holder != input.self.node) {
-    // After a reload, the old process of a proxy does not close its sessions itself.
+    // A proxy's close may never arrive.
     if (proxies_.empty() || sessions().close_all()) set_open(false);
   }
   // Before the row is vacated, since the server may stop then.
@@ -57,7 +58,7 @@ void WriterTerm::follow(const Election& election, const Election::Input& input,
 }
 
 WriterSessions& WriterTerm::sessions() {
-  if (!sessions_) sessions_.emplace(run_, plugin_, pid_, last_other_id_);
+  if (!sessions_) sessions_.emplace(run_, plugin_, pid_, port_, last_other_id_);
   sessions_->add_proxies(proxies_);
   return *sessions_;
 }

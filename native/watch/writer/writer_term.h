@@ -16,8 +16,8 @@ class WriterTerm {
  public:
   WriterTerm(std::string file, RunSql run);
 
-  // Before each step of the election. `pid`: of the server; 0 if that is unknown.
-  void prepare(int pid, const ProxyView& proxies);
+  // Before each step of the election. `pid`, `port`: of the server; 0 if they are unknown.
+  void prepare(int pid, int port, const ProxyView& proxies);
   // After each step that has read the row
   void follow(const Election& election, const Election::Input& input, const std::optional<WriterRow>& wanted);
 
@@ -31,7 +31,7 @@ class WriterTerm {
   const std::string file_;
   const RunSql run_;
   LockPlugin plugin_{run_, file_ + ".plugin"};
-  int pid_ = 0;
+  int pid_ = 0, port_ = 0;
   std::int64_t last_other_id_ = 0;
   bool open_ = false;
   std::set<std::string> proxies_;

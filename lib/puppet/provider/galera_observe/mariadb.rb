@@ -12,6 +12,7 @@ require_relative '../../../puppet_x/galera/member/places'
 require_relative '../../../puppet_x/galera/member/protocol_refusal'
 require_relative '../../../puppet_x/galera/system/reach'
 require_relative '../../../puppet_x/galera/restore/swap'
+require_relative '../../../puppet_x/galera/transfer/sst_method'
 require_relative '../../../puppet_x/galera/tuning/appliers'
 require_relative '../../../puppet_x/galera/tuning/capacity'
 require_relative '../../../puppet_x/galera/tuning/chosen_sizes'
@@ -39,7 +40,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
                'datadir' => datadir.path, 'error_log' => server.error_log, 'emergency' => emergency,
                **defaults.to_h { |name, default| ["own_#{name}", default.set_by_user?] },
                'stunnel' => !PuppetX::Galera::Command.which('stunnel').nil?, **duties(seen), **paths,
-               'sizes' => sizes(seen, paths['config_file']),
+               'sizes' => sizes(seen, paths['config_file']), **PuppetX::Galera::SstMethod.observe(paths['config_file']),
                'restart_requested' => state.restart_requested?(seen['invocation']))
   end
 
@@ -111,7 +112,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
     found = primary ? PuppetX::Galera::Duties.new(unit: unit, server: server).to_h : PuppetX::Galera::Duties::NONE
     watcher = PuppetX::Galera::WatcherReport.new
     found.merge('files' => files, 'accounts_lost' => accounts_lost?(primary), 'duties' => watcher.duties,
-                'writer' => watcher.writer?)
+                'codes' => watcher.codes, 'writer' => watcher.writer?)
   end
 
   def accounts_lost?(primary)

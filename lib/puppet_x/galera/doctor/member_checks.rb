@@ -18,7 +18,7 @@ module PuppetX
     module Doctor
       # The doctor's job on a member: what its watcher cannot see. Each check returns pairs of a problem and its fix.
       class MemberChecks
-        CHECKS = %w[ports weight engines primary_keys room sizes appliers upgrade puppet_key].freeze
+        CHECKS = %w[ports weight engines primary_keys room sizes appliers transfers upgrade puppet_key].freeze
         # The watcher drops a status file of more than 16 KiB.
         MAX_BYTES = 600
         MAX_LIST_BYTES = 3000
@@ -117,6 +117,13 @@ module PuppetX
         def sizes
           SizeCheck.new(facts, Tuning::ChosenSizes.new(ServerCommand::MEMBER_STATE, @server),
                         Tuning::Capacity.new(@server.command.service, @server.datadir)).problems
+        end
+
+        def transfers
+          return [] unless facts['wsrep_sst_method'].to_s.start_with?('rsync')
+
+          [['uses rsync for state transfers, so after a power cut writes can stop until all data is copied',
+            "install mariadb-backup and openssl, and set wsrep_sst_method => 'mariabackup' on all members"]]
         end
 
         def appliers

@@ -31,6 +31,10 @@ module PuppetX
         @reports.filter_map { |report| report['duties'] }.max_by(&:size)
       end
 
+      def codes
+        @reports.flat_map { |report| report.fetch('codes', []) }.uniq
+      end
+
       def writer?
         !@of_writer.empty?
       end

@@ -13,6 +13,7 @@ module PuppetX
     class HaproxyConfig
       PLACE = /^ *# each member\n(.*?)^ *# end\n/m.freeze
       SERVER = /^  server (\S+) \[?([\h.:]+)\]?:\d+$/.freeze
+      KNOWN_WRITER = /^ *# known writer: (.*\n)/.freeze
       SECONDS = 20
       MAX_AGE = 3600
       # HAProxy's check of the file fails with this message, and so does only this resource.
@@ -29,12 +30,17 @@ module PuppetX
           { '{id}' => "member#{index + 1}", '{name}' => name,
             '{address}' => Addrinfo.tcp(address, @source['member_port']).inspect_sockaddr }
         end
-        template.gsub(PLACE) do |place|
+        with_known_writer(template).gsub(PLACE) do |place|
           members.empty? ? NO_MEMBERS : members.map { |fields| place[PLACE, 1].to_s.gsub(/\{\w+\}/, fields) }.join
         end
       end
 
       private
+
+      # Only a proxy that cannot ask the watchers gets it, since each change of the file causes a reload.
+      def with_known_writer(template)
+        template.sub(KNOWN_WRITER) { |line| "  #{line[KNOWN_WRITER, 1]}".sub('{name}', @writer.to_s) if @writer }
+      end
 
       # By name, the IP address
       def servers
@@ -43,18 +49,22 @@ module PuppetX
         rows = overview['members'].select { |row| row['address'] }
         warn_of("the orchestrator lists no address; run 'puppet agent -t' there and on the members") if rows.empty?
         listed = rows.to_h { |row| [name_of(row), address_of(row)] }.compact
-        check_ports(worth_checking(rows).filter_map { |row| listed[name_of(row)] })
+        check_watchers(rows, listed)
         return listed if listed.any? && complete?(overview)
 
         @known.reject { |_, address| listed.value?(address) }.merge(listed)
       end
 
       def read_overview
+        ask_orchestrator('get the members') { |api| api.overviews(@source['cluster'], MAX_AGE).first }
+      end
+
+      def ask_orchestrator(purpose)
         Timeout.timeout(SECONDS, Plan::Operator::Failed, "the orchestrator did not answer in #{SECONDS} s") do
-          Plan::Operator.at(@source['orchestrator']).overviews(@source['cluster'], MAX_AGE).first
+          yield Plan::Operator.at(@source['orchestrator'])
         end
       rescue Plan::Operator::Failed, Plan::Operator::UnknownCluster, Puppet::Error, SystemCallError => e
-        warn_of("cannot get the members: #{e.message}; #{@known.empty? ? ACCESS : 'it keeps those that it has'}")
+        warn_of("cannot #{purpose}: #{e.message}; #{@known.empty? ? ACCESS : 'it keeps those that it has'}")
         nil
       end
 
@@ -83,14 +93,24 @@ module PuppetX
         healthy.empty? ? rows : healthy
       end
 
+      def check_watchers(rows, addresses)
+        return if check_ports(worth_checking(rows).filter_map { |row| addresses[name_of(row)] })
+
+        writer = rows.find { |row| row['writer'] == 'writer' } or return
+        @writer = name_of(writer)
+        ask_orchestrator('report that it reaches none of the members') { |api| api.report_blind(@source['cluster']) }
+      end
+
+      # Returns false if all are closed.
       def check_ports(addresses)
         port = @source['health_port']
         closed = addresses.reject { |address| open?(address, port) }
-        return if closed.empty?
+        return true if closed.empty?
 
         warn_of("port #{port} does not answer on #{closed.join(', ')}, so the proxy has to guess; unless those " \
                 "machines are down, set 'galera::watcher::health_port: #{port}' for the members, and open that port " \
                 'for this host')
+        closed != addresses
       end
 
       def open?(address, port)

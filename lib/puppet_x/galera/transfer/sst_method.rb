@@ -13,6 +13,8 @@ module PuppetX
       }.freeze
       # The line with which galera::host blocks transfers that rsync cannot encrypt.
       BLOCKED = /^ssl-mode = STUNNEL_IS_MISSING$/.freeze
+      # The line with which it records the cluster's choice of a method.
+      DEFAULT = /^# sst_default = mariabackup\r?$/.freeze
 
       module_function
 
@@ -23,6 +25,13 @@ module PuppetX
 
         raise Puppet::Error, "state transfers by #{method} need #{missing.keys.join(', ')}, not found on this node: " \
                              "install the package #{missing.values.uniq.join(', ')}"
+      end
+
+      # Fields of galera_observe. +file+ is the option file of the plan.
+      def observe(file)
+        chosen = file && File.file?(file) && File.binread(file).match?(DEFAULT)
+        { 'sst_default' => ('mariabackup' if chosen),
+          'has_backup_programs' => [*PROGRAMS.fetch('mariabackup').keys, 'openssl'].all? { |one| installed?(one) } }
       end
 
       # Why a server with this option file of the plan could not join, or nil. Incremental transfers are blocked, too.

@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../../mariadb/unit'
+require_relative '../../member/watcher_report'
 require_relative '../../system/command'
 require_relative '../config'
 require_relative '../repository'
@@ -76,8 +77,18 @@ module PuppetX
             raise
           end
 
+          # During a handover the writer would acknowledge more rows that the new site lacks.
+          def skip_handover(unit)
+            folder = WatcherReport::DIRECTORY
+            File.write(File.join(folder, 'stop-at-once'), unit.look.invocation.to_s) if File.directory?(folder)
+          rescue SystemCallError, Puppet::Error => e
+            Puppet.warning("the server may take writes for ten more seconds: #{e.message}")
+          end
+
           def stop_server
-            result = Unit.new(@config.service).control('stop', '--no-block')
+            unit = Unit.new(@config.service)
+            skip_handover(unit)
+            result = unit.control('stop', '--no-block')
             raise Error, "cannot stop #{@config.service} after a promotion: #{result.complaint}" unless result.ok?
           end
         end

@@ -1,0 +1,52 @@
+# frozen_string_literal: true
+
+# The method of state transfers that a new cluster of galera::member chooses.
+module Lab
+  # What it needs.
+  class Scenario
+    DEFAULT_MEMBER = "node default { class { 'galera::member': cluster => 'cluster_1' } }\n"
+
+    private
+
+    def donor?(machine)
+      Status.wsrep(machine)&.fetch('wsrep_local_state_comment') == 'Donor/Desynced'
+    end
+
+    def stop_for_full_transfers
+      [3, 2].each { |number| stop_database(member(number)) }.each do |number|
+        member(number).run('sh', '-c', 'rm /var/lib/mysql/grastate.dat && systemctl start --no-block mariadb')
+      end
+    end
+
+    def expect_only_donor_to_serve(ledger)
+      bytes = -> { bytes_received(member(2)) + bytes_received(member(3)) }
+      begun = bytes.call + 2_000_000
+      Shell.wait_until('a part of the transfer', seconds: REPAIR_SECONDS) { bytes.call > begun }
+      ledger.wait_for_rows(ROWS)
+      expect health_answer(member(1), "GET /\n").include?('200 OK'), 'the only member that serves answers 503'
+      expect donor?(member(1)), 'the writes have waited for the transfer'
+    end
+  end
+
+  Scenario.define 'transfer-by-default',
+                  'galera::member chooses mariabackup: the only donor serves, and a joiner waits' do
+    fresh_cluster('galera::watcher::health_port' => 9200)
+    declare_node(Scenario::DEFAULT_MEMBER)
+    expect_ok run_together
+    expect_everywhere 'SELECT @@wsrep_sst_method', /\Amariabackup\z/
+    complete_address_lists
+    expect_quiet_runs
+    keep_ledger do |ledger|
+      with_slow_link(member(1), '2mbit') do
+        stop_for_full_transfers
+        expect_only_donor_to_serve(ledger)
+        Machine.cut([member(1)]) # the waiting joiner has no time limit
+      end
+      boot(member(1))
+      wait_until_restored
+    end
+  ensure
+    self.class.spoilt = true
+    declare
+  end
+end

@@ -1,0 +1,22 @@
+# frozen_string_literal: true
+
+require_relative 'watched_server'
+
+# Three WatchedServers, with the table shop.t and the account app.
+module WatchedCluster
+  module_function
+
+  def servers
+    FileUtils.mkdir_p([WatchedServer::GROUPS, '/var/lib/galera-member', '/run/galera-watch'])
+    system('unshare', '--cgroup', 'mount', '-t', 'cgroup2', 'none', WatchedServer::GROUPS, exception: true)
+    (1..3).map { |number| WatchedServer.new(number) }
+  end
+
+  def form(first, *others)
+    system('mariadb-install-db', '--no-defaults', *first.options.first(2), '--skip-test-db',
+           out: File::NULL, exception: true)
+    first.start('--wsrep-new-cluster')
+    first.sql('CREATE DATABASE shop; CREATE TABLE shop.t (id SERIAL); CREATE USER app; GRANT ALL ON shop.* TO app')
+    others.each(&:start)
+  end
+end
