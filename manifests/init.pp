@@ -63,12 +63,14 @@ class galera (
     * => $directory,
   }
 
-  file { "${libexec_directory}/sst/rsync":
-    ensure  => file,
-    owner   => 'root',
-    group   => 'root',
-    mode    => '0755',
-    content => file('galera/rsync-for-sst'),
+  ['rsync', 'mariadb-backup'].each |$program| {
+    file { "${libexec_directory}/sst/${program}":
+      ensure  => file,
+      owner   => 'root',
+      group   => 'root',
+      mode    => '0755',
+      content => file("galera/${program}-for-sst"),
+    }
   }
 
   # The decisions of `puppet galera emergency_start`, which runs without the Puppet Server.
@@ -162,7 +164,7 @@ class galera (
         'start_program' => "${libexec_directory}/start-mariadbd",
         'shell'         => $shell,
     }),
-    require => ($programs + ['sst/rsync']).map |$program| { File["${libexec_directory}/${program}"] },
+    require => ($programs + ['sst/rsync', 'sst/mariadb-backup']).map |$program| { File["${libexec_directory}/${program}"] },
   }
 
   file { "${dropin_directory}/50-galera.conf":

@@ -103,6 +103,12 @@ RSpec.describe 'The reports of real watchers' do
     end
   end
 
+  it 'name DDL and bulk writes if transfers by mariabackup keep failing' do
+    cluster.member(3).synced(seqno: 42, sst_methods: { running: 'mariabackup', next: 'mariabackup' })
+    cluster.replay('transfer_failing')
+    expect(entry('transfer_failing')['next']).to include('pause schema changes')
+  end
+
   it 'are answered with a verdict if only a donor with mariabackup can serve' do
     verdicts = -> { row(1)['verdicts'] }
     cluster.replay('member_down', on: [2, 3])

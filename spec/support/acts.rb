@@ -30,6 +30,7 @@ RSpec.shared_context 'with acts' do
     allow(PuppetX::Galera::Observation).to receive(:boot_id).and_return(boot_id)
     allow(PuppetX::Plan::RunId).to receive(:of).and_return('n')
     stub_const('PuppetX::Galera::Drain::ShutdownLimits::SYSTEMD', File.join(directory, 'systemd'))
+    allow(PuppetX::Galera::ServerProgram).to receive(:installed?).and_return(false) # whatever this machine has
     allow(Kernel).to receive(:sleep)
     allow(unit).to receive_messages(look: look('inactive'), makes_new_cluster?: true, start_position: nil,
                                     journal: ['[ERROR] no such thing'])

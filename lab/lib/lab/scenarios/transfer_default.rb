@@ -12,10 +12,23 @@ module Lab
       Status.wsrep(machine)&.fetch('wsrep_local_state_comment') == 'Donor/Desynced'
     end
 
-    def stop_for_full_transfers
-      [3, 2].each { |number| stop_database(member(number)) }.each do |number|
+    def stop_for_full_transfers(*numbers)
+      numbers.each { |number| stop_database(member(number)) }.each do |number|
         member(number).run('sh', '-c', 'rm /var/lib/mysql/grastate.dat && systemctl start --no-block mariadb')
       end
+    end
+
+    # Without the module's check, db3 becomes Synced and cannot open the table.
+    def expect_transfer_to_outlast_ddl
+      as_root(member(1), 'CREATE TABLE lab.altered (id INT PRIMARY KEY)')
+      stop_for_full_transfers(3)
+      columns = (1..).each
+      Shell.wait_until('the first transfer to end', seconds: REPAIR_SECONDS, every: 0.2) do
+        Status.query(member(1), "ALTER TABLE lab.altered ADD c#{columns.next} TINYINT") # a donor refuses it for a moment
+        component(member(3)) || server_journal(member(3)).include?('Will never receive state')
+      end
+      wait_until_restored
+      expect_everywhere 'SELECT COUNT(*) FROM lab.altered', /\A0\z/
     end
 
     def expect_only_donor_to_serve(ledger)
@@ -37,8 +50,9 @@ module Lab
     complete_address_lists
     expect_quiet_runs
     keep_ledger do |ledger|
+      expect_transfer_to_outlast_ddl
       with_slow_link(member(1), '2mbit') do
-        stop_for_full_transfers
+        stop_for_full_transfers(3, 2)
         expect_only_donor_to_serve(ledger)
         Machine.cut([member(1)]) # the waiting joiner has no time limit
       end

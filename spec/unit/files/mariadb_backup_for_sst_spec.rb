@@ -1,0 +1,55 @@
+# frozen_string_literal: true
+
+require 'fileutils'
+require 'open3'
+require 'tmpdir'
+
+# With fakes of mariadb-backup and mbstream. The lab's transfer-by-default has the real ones.
+RSpec.describe 'files/mariadb-backup-for-sst' do
+  let(:folder) { Dir.mktmpdir('with space') }
+
+  before do
+    FileUtils.mkdir_p(%w[bin data/shop data/old data/logs].map { |name| "#{folder}/#{name}" })
+    touch('11:00', 'shop/db.opt', 'old/t.frm', 'shop', 'old')
+    File.write("#{folder}/bin/mbstream", "#!/bin/sh\necho $2\n", perm: 0o755)
+    File.write("#{folder}/bin/mariadb-backup", <<~SH, perm: 0o755)
+      #!/bin/sh
+      echo '[00] 2026-01-01 10:00:00 Acquiring BACKUP LOCKS...' >&2
+      echo '[00] 2026-01-01 12:00:00 Started BACKUP STAGE BLOCK_DDL' >&2
+      echo data
+      exit $CODE
+    SH
+  end
+
+  after { FileUtils.remove_entry(folder) }
+
+  def touch(time, *names)
+    FileUtils.touch(names.map { |name| "#{folder}/data/#{name}" }, mtime: Time.utc(2026, 1, 1, *time.split(':')))
+  end
+
+  def call(step, code: 0)
+    environment = { 'PATH' => "#{folder}/bin:#{ENV.fetch('PATH')}", 'CODE' => code.to_s, 'TZ' => 'EST5' }
+    out, log, status = Open3.capture3(environment, File.expand_path('../../../files/mariadb-backup-for-sst', __dir__),
+                                      step, "--target-dir=#{folder}", "--datadir=#{folder}/data/")
+    [status.exitstatus, out.split, log]
+  end
+
+  it 'passes on the stream, the log and the exit code if only logs have changed in the last phase' do
+    expect(call('--prepare').first).to eq(0)
+    expect(call('--backup')).to match([0, %w[data], /LOCKS.*BLOCK_DDL/m])
+    expect(call('--backup', code: 3).first).to eq(3)
+  end
+
+  it 'ignores a time in the future' do
+    FileUtils.touch("#{folder}/data/shop", mtime: Time.now + 3600)
+    expect(call('--backup').first).to eq(0)
+  end
+
+  %w[shop shop/db.opt old].each do |name|
+    it "fails on donor and joiner if #{name} has changed in it" do
+      touch('12:00', name)
+      expect(call('--backup')).to match([1, %w[data galera-schema-changed], /a schema changed/])
+      expect(call('--prepare')).to match([1, [], /a schema changed/])
+    end
+  end
+end
