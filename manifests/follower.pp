@@ -36,6 +36,8 @@
 # @param wsrep_sst_method
 #   The method of full state transfers. With `rsync` the donor accepts no writes during a transfer. `mariabackup`
 #   needs the packages mariadb-backup and openssl; the members create the database account for it.
+# @param sst_packages
+#   As in `galera::host`: the member uses its cluster's method, and installs these packages if that is `mariabackup`.
 # @param wsrep_provider
 #   The path of the Galera library. Default: `wsrep_provider` of the class `galera`.
 # @param wsrep_provider_options
@@ -83,6 +85,7 @@ define galera::follower (
   Optional[String]                   $datadir                = undef,
   Optional[String]                   $config_file            = undef,
   Optional[Galera::Sst_method]       $wsrep_sst_method       = undef,
+  Optional[Array[String[1]]]         $sst_packages           = undef,
   Optional[String]                   $wsrep_provider         = undef,
   Optional[String[1]]                $wsrep_provider_options = undef,
   Optional[Boolean]                  $sst_tls                = undef,
@@ -109,6 +112,7 @@ define galera::follower (
     datadir                => $datadir,
     config_file            => $config_file,
     wsrep_sst_method       => $wsrep_sst_method,
+    sst_packages           => $sst_packages,
     wsrep_provider         => $wsrep_provider,
     wsrep_provider_options => $wsrep_provider_options,
     sst_tls                => $sst_tls,

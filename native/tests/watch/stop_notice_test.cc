@@ -16,7 +16,10 @@ using namespace std::chrono_literals;
 class StopNotices : public testing::Test {
  protected:
   void report(const char* role) const {
-    std::ofstream(runs_ + "/member.status") << write_local_status("c", "", {.invocation = "one", .writer = {role}});
+    Seen seen;
+    seen.invocation = "one";
+    seen.writer.role = role;
+    std::ofstream(runs_ + "/member.status") << write_local_status("c", "", seen);
   }
 
   void backdate(const char* file, std::chrono::seconds age) const {
