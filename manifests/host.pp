@@ -138,7 +138,7 @@ define galera::host (
   $versions  = [$package_ensure] + ['mariadb-server', 'mariadb-server-galera'].map |$one| {
     if defined(Package[$one]) { Package[$one]['ensure'] }
   }
-  $is_pinned = $versions.any |$version| { "${version}" =~ /\d/ }
+  $is_pinned = $versions.any |$version| { $version =~ Pattern[/\d/] }
   $is_given  = $wsrep_sst_method or $override_options.any |$_, $settings| { /sst.method\z/ in $settings }
 
   # The public variables of the plan galera::host. What is not given is left to the plan's own defaults.

@@ -24,7 +24,7 @@ module Lab
       stop_for_full_transfers(3)
       columns = (1..).each
       Shell.wait_until('the first transfer to end', seconds: REPAIR_SECONDS, every: 0.2) do
-        Status.query(member(1), "ALTER TABLE lab.altered ADD c#{columns.next} TINYINT") # a donor refuses it for a moment
+        Status.query(member(1), "ALTER TABLE lab.altered ADD c#{columns.next} TINYINT") # a donor may refuse it
         component(member(3)) || server_journal(member(3)).include?('Will never receive state')
       end
       wait_until_restored
@@ -43,6 +43,7 @@ module Lab
 
   Scenario.define 'transfer-by-default',
                   'galera::member chooses mariabackup: the only donor serves, and a joiner waits' do
+    self.from_nothing = true
     fresh_cluster('galera::watcher::health_port' => 9200)
     declare_node(Scenario::DEFAULT_MEMBER)
     expect_ok run_together
