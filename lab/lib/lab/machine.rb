@@ -283,6 +283,7 @@ module Lab
            'systemd-nspawn', '--quiet', "--directory=#{disk}", '--register=no', '--keep-unit', '--resolv-conf=off',
            '--timezone=off', '--link-journal=no', "--network-namespace-path=#{Network.namespace_path(name)}",
            "--bind=#{journal_dir}:/var/log/journal", *repository_mount, "--machine=#{name}", '--boot',
+           *('--capability=CAP_NET_ADMIN' if name.start_with?('proxy')), # for keepalived, in the machine's own network
            QuickPuppet.cache_mount, '--system-call-filter=pidfd_getfd', unsetenv_others: true, close_others: true)
     rescue SystemCallError => e
       warn "cannot start #{name}: #{e.message}"

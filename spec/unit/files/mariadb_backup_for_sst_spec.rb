@@ -9,7 +9,7 @@ RSpec.describe 'files/mariadb-backup-for-sst' do
   let(:folder) { Dir.mktmpdir('with space') }
 
   before do
-    FileUtils.mkdir_p(%w[bin data/shop data/old data/logs].map { |name| "#{folder}/#{name}" })
+    FileUtils.mkdir_p(%w[bin .sst data/shop data/old data/logs].map { |name| "#{folder}/#{name}" })
     touch('11:00', 'shop/db.opt', 'old/t.frm', 'shop', 'old')
     File.write("#{folder}/bin/mbstream", "#!/bin/sh\necho $2\n", perm: 0o755)
     File.write("#{folder}/bin/mariadb-backup", <<~SH, perm: 0o755)
@@ -30,7 +30,7 @@ RSpec.describe 'files/mariadb-backup-for-sst' do
   def call(step, code: 0)
     environment = { 'PATH' => "#{folder}/bin:#{ENV.fetch('PATH')}", 'CODE' => code.to_s, 'TZ' => 'EST5' }
     out, log, status = Open3.capture3(environment, File.expand_path('../../../files/mariadb-backup-for-sst', __dir__),
-                                      step, "--target-dir=#{folder}", "--datadir=#{folder}/data/")
+                                      step, "--target-dir=#{folder}/.sst", "--datadir=#{folder}/data/")
     [status.exitstatus, out.split, log]
   end
 
@@ -38,6 +38,13 @@ RSpec.describe 'files/mariadb-backup-for-sst' do
     expect(call('--prepare').first).to eq(0)
     expect(call('--backup')).to match([0, %w[data], /LOCKS.*BLOCK_DDL/m])
     expect(call('--backup', code: 3).first).to eq(3)
+  end
+
+  { '--prepare' => '.sst', '--move-back' => 'data' }.each do |step, place|
+    it "takes the position away if #{step} fails" do
+      FileUtils.touch(position = "#{folder}/#{place}/xtrabackup_galera_info")
+      expect([0, 2].map { |code| [call(step, code: code).first, File.exist?(position)] }).to eq([[0, true], [1, false]])
+    end
   end
 
   it 'ignores a time in the future' do
@@ -50,6 +57,7 @@ RSpec.describe 'files/mariadb-backup-for-sst' do
       touch('12:00', name)
       expect(call('--backup')).to match([1, %w[data galera-schema-changed], /a schema changed/])
       expect(call('--prepare')).to match([1, [], /a schema changed/])
+      expect(Dir.children("#{folder}/.sst")).to be_empty
     end
   end
 end

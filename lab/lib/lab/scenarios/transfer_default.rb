@@ -25,7 +25,7 @@ module Lab
       columns = (1..).each
       Shell.wait_until('the first transfer to end', seconds: REPAIR_SECONDS, every: 0.2) do
         Status.query(member(1), "ALTER TABLE lab.altered ADD c#{columns.next} TINYINT") # a donor may refuse it
-        component(member(3)) || server_journal(member(3)).include?('Will never receive state')
+        component(member(3)) || server_journal(member(3)).match?(/Will never receive state|SST failed/)
       end
       wait_until_restored
       expect_everywhere 'SELECT COUNT(*) FROM lab.altered', /\A0\z/

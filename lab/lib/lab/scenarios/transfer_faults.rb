@@ -73,7 +73,7 @@ module Lab
       await_journal(member(2), Settings::MARIADB_UNIT, /node restart required/)
       as_root(member(1), 'SET GLOBAL wsrep_desync = OFF')
       expect_back_by_itself(ledger, restarts: 0..0)
-      expect server_journal(member(2)).match?(/restart required.*SST completed/m), 'db2 has kept its doubtful data'
+      expect server_journal(member(2)).match?(/restart required.*Local state: 0{8}/m), 'db2 has kept its doubtful data'
     end
   end
 
