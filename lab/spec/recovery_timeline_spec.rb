@@ -23,23 +23,6 @@ RSpec.describe Lab::RecoveryTimeline do
                                [6.0, nil, 'synced']])
   end
 
-  it 'tells from the lines of a run what an agent did' do
-    host = '/Stage[main]/Main/Node[default]/Galera::Host[m]/'
-    lines = [[3.0, "Info: Applying configuration version '1'\n"],
-             [3.2, "Info: #{host}Galera_observe[look]: Starting to evaluate the resource (33 of 33)\n"],
-             [3.3, "Info: #{host}Galera_observe[look]: Evaluated in 0.10 seconds\n"],
-             [5.0, "Info: #{host}Galera_observe[look (2)]: Starting to evaluate the resource (35 of 34)\n"],
-             [7.0, "Notice: #{host}Galera_observe[look (2)]/hold: stopped mariadb; it is kept stopped\n"],
-             [7.1, "Info: #{host}Galera_observe[look (2)]: Evaluated in 2.10 seconds\n"],
-             [8.0, "Info: #{host}Galera_bootstrap[birth]: Starting to evaluate the resource (36 of 35)\n"],
-             [9.0, "Info: #{host}Galera_bootstrap[birth]: Evaluated in 1.00 seconds\n"],
-             [9.5, "Notice: Applied catalog in 6.50 seconds\n"]]
-    run = Lab::AgentRun::Outcome.new(name: 'db1', code: 2, seconds: 10.0, lines: lines)
-    expect(spans(described_class.agent_lane(run)))
-      .to eq([[0.0, 3.0, 'catalog'], [3.2, 3.3, 'look'], [5.0, 7.1, 'hold'], [8.0, 9.0, 'bootstrap'],
-              [9.5, 10.0, 'report']])
-  end
-
   it 'tells of the runs that watchers started, if any' do
     journal = <<~TEXT
       101.000000 db1 systemd[1]: Started galera-agent-run.service - Puppet agent run for the cluster.
@@ -49,19 +32,6 @@ RSpec.describe Lab::RecoveryTimeline do
     expect(spans(described_class.watched_lane('db1', journal, 100.0)))
       .to eq([[1.0, 3.5, 'catalog'], [3.5, 6.0, 'look'], [6.0, 7.0, 'report']])
     expect(spans(described_class.watched_lane('db1', '', 100.0))).to eq([])
-  end
-
-  it 'knows what to show each of the module\'s galera types as' do
-    types = Dir[File.expand_path('../../lib/puppet/type/galera_*.rb', __dir__)].map do |file|
-      File.basename(file, '.rb')
-    end
-    expect(described_class::ACTS.keys).to match_array(types.map(&:capitalize))
-    expect(Lab::Timeline::KINDS.keys).to include(*described_class::ACTS.values)
-  end
-
-  it 'says of which run it cannot tell it' do
-    run = Lab::AgentRun::Outcome.new(name: 'db1', code: 1, seconds: 1.0, lines: [[0.5, "Error: no certificate\n"]])
-    expect { described_class.agent_lane(run) }.to raise_error(Lab::Error, /the run of db1 never says .*Applying/)
   end
 end
 

@@ -86,6 +86,15 @@ module Lab
       routes ? names.each { |name| restore_routes(name) } : heal
     end
 
+    # While the block runs, each of these machines sends at most so many megabits a second.
+    def throttle(names, megabits)
+      commands = names.map { |name| ['tc', '-n', namespace(name), 'qdisc'] }
+      commands.each { |tc| Shell.run(*tc, *%W[add dev eth0 root tbf burst 256kb latency 50ms rate #{megabits}mbit]) }
+      yield
+    ensure
+      commands.each { |tc| Shell.run(*tc, *%w[del dev eth0 root]) }
+    end
+
     # While the block runs, packets between these two go to a card that does not exist.
     def sever(*names)
       entries = names.permutation.map { |from, to| [namespace(from), Settings.address(to), 'dev', 'eth0'] }

@@ -17,9 +17,7 @@ module Lab
 
     # It starts no program, because scenarios aim a power cut at a millisecond.
     def power_off
-      enter(Network.namespace_path(@name)) do
-        UDPSocket.open { |socket| socket.ioctl(SIOCSIFFLAGS, ['eth0', SILENT].pack('a16Sx22')) }
-      end
+      enter { UDPSocket.open { |socket| socket.ioctl(SIOCSIFFLAGS, ['eth0', SILENT].pack('a16Sx22')) } }
     end
 
     # The sockets of the dead processes are still waiting to send.
@@ -29,16 +27,17 @@ module Lab
       Shell.run('ip', '-n', space, *%w[link set eth0 arp on])
     end
 
-    private
-
-    def enter(path)
+    # Sockets that the block opens belong to this card's network.
+    def enter
       File.open('/proc/thread-self/ns/net') do |own|
-        File.open(path) { |other| switch_to(other) }
+        File.open(Network.namespace_path(@name)) { |other| switch_to(other) }
         yield
       ensure
         switch_to(own)
       end
     end
+
+    private
 
     def switch_to(file)
       raise SystemCallError.new("setns #{file.path}", Fiddle.last_error) unless SETNS.call(file.fileno, 0).zero?

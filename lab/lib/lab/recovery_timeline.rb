@@ -13,24 +13,11 @@ module Lab
       /WSREP: Synchronized with group/ => 'synced',
       /systemd\[1\]: Stopped #{Settings::MARIADB_UNIT}/ => nil
     }.freeze
-    # What a resource that the plan asks for is shown as. A look at which the server was stopped says so.
-    ACTS = { 'Galera_observe' => 'look', 'Galera_bootstrap' => 'bootstrap', 'Galera_member' => 'join',
-             'Galera_certificate' => 'credentials', 'Galera_sst_secret' => 'credentials',
-             'Galera_client_certificate' => 'credentials',
-             'Galera_sst_account' => 'credentials', 'Galera_refusal' => 'look', 'Galera_settings' => 'look',
-             'Galera_upgrade_check' => 'look', 'Galera_upgrade' => 'join', 'Galera_drain' => 'join',
-             'Galera_stop' => 'hold', 'Galera_reboot' => 'hold', 'Galera_job' => 'look',
-             'Galera_swap' => 'hold', 'Galera_backup' => 'look', 'Galera_binlog_settings' => 'look' }.freeze
-    APPLYING = /Info: Applying configuration version/.freeze
-    BEGUN = /(?<type>Galera_\w+)\[[^\]]*\]: Starting to evaluate/.freeze
-    ENDED = /(?<type>Galera_\w+)\[[^\]]*\]: Evaluated in/.freeze
     # The unit of a run that a watcher started.
     WATCHED_RUN = 'galera-agent-run'
     RUN_BEGUN = /: Started #{WATCHED_RUN}/.freeze
     RUN_APPLIED = /: Applied catalog in (?<seconds>[\d.]+) seconds/.freeze
     RUN_ENDED = /: #{WATCHED_RUN}\.service: (?:Deactivated|Main process exited)/.freeze
-    HELD = /hold: stopped /.freeze
-    APPLIED = /Notice: Applied catalog/.freeze
 
     def initialize(machines)
       @machines = machines
@@ -45,11 +32,6 @@ module Lab
     # Whose mariadbd ran, and was in no Primary component, when this began.
     def database_lanes
       @database_lanes ||= @machines.map { |machine| self.class.database_lane(machine.name, journal(machine), @from) }
-    end
-
-    # `runs` are agent runs that were started when this began, with --evaltrace.
-    def agent_lanes(runs)
-      runs.map { |run| self.class.agent_lane(run) }
     end
 
     # The runs that watchers started since this began, one after the other.
@@ -87,28 +69,6 @@ module Lab
       spans << Timeline::Span.new(from: changes.last[0], kind: changes.last[1])
       Timeline::Lane.new(name: "#{name} mariadbd", spans: spans.select(&:kind))
     end
-
-    def self.agent_lane(run)
-      spans = [Timeline::Span.new(from: 0.0, to: at(run, APPLYING), kind: 'catalog')]
-      begun = held = nil
-      run.lines.each do |seconds, line|
-        begun = seconds if line.match?(BEGUN)
-        held ||= line.match?(HELD)
-        next unless (ended = line.match(ENDED))
-
-        spans << Timeline::Span.new(from: begun, to: seconds, kind: held ? 'hold' : ACTS.fetch(ended[:type]))
-        held = nil
-      end
-      spans << Timeline::Span.new(from: at(run, APPLIED), to: run.seconds, kind: 'report')
-      Timeline::Lane.new(name: "#{run.name} agent", spans: spans)
-    end
-
-    def self.at(run, pattern)
-      found = run.lines.find { |_, line| line.match?(pattern) } or
-        raise Error, "the run of #{run.name} never says #{pattern.source}: it cannot be shown"
-      found.first
-    end
-    private_class_method :at
 
     private
 

@@ -14,11 +14,10 @@ module Lab
   class UnattendedBench
     include Median
 
-    GOAL = 1.1
+    GOAL = 1.0
     # Until Galera has formed components without a quorum.
     SPLIT_SECONDS = 60
     PATIENCE = 300
-    DAEMON_HAS_RUN = /Applied catalog|already in progress/.freeze
 
     OUTAGES = {
       'power' => 'power cuts, one after the other, then power everywhere',
@@ -39,11 +38,11 @@ module Lab
     # Prints the table; returns the exit code, which says whether all came back, not whether the goal is met.
     def call
       @clusters = TwoClusters.new(@profile)
-      start_daemons if @daemon
+      @clusters.start_daemons if @daemon
       results = @outages.to_h do |outage|
         [outage, (1..@rounds).map do |round|
           Shell.say "#{outage}, round #{round} of #{@rounds}"
-          forget_runs
+          @clusters.forget_runs
           { hand: by_hand(outage), alone: alone(outage) }
         end]
       end
@@ -53,22 +52,6 @@ module Lab
     end
 
     private
-
-    def start_daemons
-      @clusters.agents.each { |machine| machine.run('systemctl', 'enable', '--now', 'puppet') }
-      await_agents
-    end
-
-    # A watcher allows ten runs in ten minutes, and these outages come faster.
-    def forget_runs
-      Shell.in_parallel(@clusters.agents) do |machine|
-        machine.run('sh', '-c', 'rm -f /run/galera-watch/*.runs && systemctl restart galera-watch')
-      end
-    end
-
-    def await_agents
-      Shell.wait_until('the agent runs to end', seconds: PATIENCE) { @clusters.agents.none?(&method(:runs_agent?)) }
-    end
 
     def by_hand(outage)
       strike(@clusters.hand, outage) do
@@ -85,16 +68,9 @@ module Lab
           Shell.wait_until('all to be Synced', seconds: PATIENCE) { Status.whole?(@clusters.agents) }
         end
         seconds = timeline.synced_after
-        await_agents # a run tells only at its end what it did when
+        @clusters.await_agents # a run tells only at its end what it did when
         { seconds: seconds, lanes: timeline.watched_lanes.zip(timeline.database_lanes).flatten }
       end
-    end
-
-    # The daemon's first run follows that of the watcher, and must not slow down the next recovery by hand.
-    def runs_agent?(machine)
-      return true if @daemon && !machine.run('journalctl', '-b', '-u', 'puppet').match?(DAEMON_HAS_RUN)
-
-      machine.try('systemctl', 'is-active', '--quiet', RecoveryTimeline::WATCHED_RUN).ok?
     end
 
     # The outage, and what the block makes of it.

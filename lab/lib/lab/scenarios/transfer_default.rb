@@ -52,7 +52,7 @@ module Lab
     expect_quiet_runs
     keep_ledger do |ledger|
       expect_transfer_to_outlast_ddl
-      with_slow_link(member(1), '2mbit') do
+      Network.throttle(%w[db1], 2) do
         stop_for_full_transfers(3, 2)
         expect_only_donor_to_serve(ledger)
         Machine.cut([member(1)]) # the waiting joiner has no time limit

@@ -25,14 +25,6 @@ module Lab
       end
     end
 
-    def with_slow_link(machine, rate = '160mbit')
-      tc = ['nsenter', "--net=#{Network.namespace_path(machine.name)}", 'tc', 'qdisc']
-      Shell.run(*tc, *%w[add dev eth0 root tbf burst 256kb latency 50ms rate], rate)
-      yield
-    ensure
-      Shell.run(*tc, *%w[del dev eth0 root])
-    end
-
     # db3 was stopped by hand, so only a recovery of the whole cluster starts it.
     def expect_transfer_survived(workload)
       from = Shell.now
@@ -49,7 +41,7 @@ module Lab
     with_workload do |workload|
       [3, 2].each { |number| stop_database(member(number)) }
       as_root(member(1), Scenario::BALLAST)
-      with_slow_link(member(1), '8mbit') do
+      Network.throttle(%w[db1], 8) do
         bytes = bytes_received(member(2)) + 8_000_000
         member(2).run('systemctl', 'start', '--no-block', Settings::MARIADB_UNIT)
         Shell.wait_until('a part of the transfer', seconds: 90) { bytes_received(member(2)) > bytes }
@@ -88,7 +80,7 @@ module Lab
         keep_ledger(ledger: workload) do
           [3, 2].each { |number| stop_database(member(number)) }
           workload.wait_for_rows(5)
-          with_slow_link(member(1)) do
+          Network.throttle(%w[db1], 160) do
             transfer_until(share, method)
             fault == :kill ? signal_database(victim, 'KILL') : cut(victim)
           end
