@@ -204,6 +204,31 @@ paths:
         "400": {$ref: '#/components/responses/Error'}
         "403": {$ref: '#/components/responses/Error'}
         "404": {$ref: '#/components/responses/Error'}
+  /plan/v1/clusters/{title}/replicas:
+    parameters:
+      - {$ref: '#/components/parameters/Title'}
+    post:
+      operationId: replica
+      summary: A replica reports its status; its admission takes the place of a rule
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [admission]
+              properties:
+                admission: {type: string}
+                status: {type: object, description: without it the orchestrator forgets the replica}
+      responses:
+        "200":
+          description: recorded, until the orchestrator restarts
+          content:
+            application/json:
+              schema: {type: object}
+        "400": {$ref: '#/components/responses/Error'}
+        "403": {$ref: '#/components/responses/Error'}
+        "404": {$ref: '#/components/responses/Error'}
   /plan/v1/clusters/{title}/timeline:
     parameters:
       - {$ref: '#/components/parameters/Title'}
@@ -706,6 +731,18 @@ components:
                 description: by task, the status of its last backup, comparison, preview and restore for an operator
                 additionalProperties: true
         backups: {type: array, items: {$ref: '#/components/schemas/BackupStatus'}, description: sorted by name}
+        replicas:
+          type: array
+          items:
+            type: object
+            required: [name, state, ready]
+            properties:
+              name: {type: string}
+              state: {type: string, description: "`silent` after a minute without a report"}
+              lag_seconds: {type: integer, nullable: true}
+              ready: {type: boolean, description: whether it could take over}
+              problem: {type: string, nullable: true}
+        standbys: {type: array, items: {type: string}, description: the standby orchestrators; only with PostgreSQL}
         decisions: {type: array, items: {type: object}, description: the decisions of operators}
     BackupStatus:
       type: object

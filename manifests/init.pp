@@ -37,9 +37,11 @@ class galera (
 
   $directory = { 'ensure' => 'directory', 'owner' => 'root', 'group' => 'root', 'mode' => '0755' }
 
-  file { $state_directory:
-    * => $directory,
+  if getvar('galera::replica::ensure') == 'present' and getvar('galera::replica::service_name') == $service_name {
+    fail($galera::replica::both_roles)
   }
+
+  contain galera::confinement
 
   galera::shared_resource('file', $libexec_directory, $directory)
   galera::shared_resource('file', $dropin_directory, $directory)
@@ -84,68 +86,8 @@ class galera (
   }
 
   # Under SELinux mariadbd gets its own domain, mysqld_t, when a shell of systemd's starts it, and not when a program in
-  # /usr/libexec does. In that domain it reads the node's key only where the key is labelled like its configuration.
-  if $facts.dig('os', 'selinux', 'enabled') == true {
-    $shell = '/bin/sh '
-    file { "${state_directory}/tls":
-      seltype => 'mysqld_etc_t',
-      *       => $directory,
-    }
-
-    # The label must be in the policy to survive a relabel. semodule is always there, unlike semanage.
-    $policy = "${state_directory}/galera_member.cil"
-
-    file { $policy:
-      ensure  => file,
-      owner   => 'root',
-      group   => 'root',
-      mode    => '0644',
-      content => "(filecon \"${state_directory}/tls(/.*)?\" any (system_u object_r mysqld_etc_t ((s0) (s0))))\n",
-    }
-
-    exec { 'label the key of a Galera member for SELinux':
-      command  => "semodule --install ${policy} && restorecon -R ${state_directory}/tls",
-      unless   => "matchpathcon -n ${state_directory}/tls/member.pem | grep -q :mysqld_etc_t:",
-      provider => shell,
-      path     => ['/usr/sbin', '/usr/bin', '/sbin', '/bin'],
-      require  => File[$policy, "${state_directory}/tls"],
-    }
-  } else {
-    $shell = ''
-  }
-
-  # Newer packages of Debian and Ubuntu confine mariadbd by a profile that knows neither this module's files nor all programs
-  # of a state transfer. The profile comes with the package, maybe later than this; it reads the rules then.
-  if $facts['galera_apparmor'] == true {
-    $rules = "${state_directory}/apparmor"
-    # The fact is missing until the package is installed.
-    $datadirs = ['/var/lib/mysql', '/var/lib/mariadb', $facts['galera_datadir']].filter |$path| { $path =~ String }.unique
-
-    file { $rules:
-      ensure  => file,
-      owner   => 'root',
-      group   => 'root',
-      mode    => '0644',
-      content => epp('galera/apparmor.epp', { 'datadirs' => $datadirs, 'libexec' => $libexec_directory }),
-    }
-
-    exec { 'include the rules of a Galera member for AppArmor':
-      command  => "echo 'include if exists \"${rules}\"' >> /etc/apparmor.d/local/mariadbd",
-      unless   => "grep -qs '${rules}' /etc/apparmor.d/local/mariadbd",
-      provider => shell,
-      path     => ['/usr/bin', '/bin'],
-      require  => File[$rules],
-    }
-
-    exec { 'load the AppArmor profile of mariadbd':
-      command     => 'apparmor_parser --replace /etc/apparmor.d/mariadbd',
-      onlyif      => 'test -e /etc/apparmor.d/mariadbd && aa-enabled --quiet',
-      provider    => shell,
-      path        => ['/usr/sbin', '/usr/bin', '/sbin', '/bin'],
-      refreshonly => true,
-      subscribe   => [File[$rules], Exec['include the rules of a Galera member for AppArmor']],
-    }
-  }
+  # /usr/libexec does.
+  $shell = if $facts.dig('os', 'selinux', 'enabled') == true { '/bin/sh ' } else { '' }
 
   # The default stands for whatever the unit calls.
   $own_mariadbd = $mariadbd ? {

@@ -32,7 +32,11 @@
 # @param health_address
 #   The address of that port. Default: all.
 # @param override_options
-#   Settings of MariaDB, by section. A change restarts the server, unless it was promoted.
+#   As in `galera::member`. A change restarts the server; a promoted one reads it at its next start.
+# @param client_tls
+#   As in `galera::member`.
+# @param orchestrator_url
+#   Where it reports its status. Default: port 8146 of the node's Puppet Server.
 # @param packages
 #   The server's package first, then those with `mariadb-backup`, `rclone` and `zstd`. MariaDB must be of the same release
 #   as the cluster's, such as 10.11. Default: those of `galera::member` and `galera::backup`.
@@ -71,9 +75,11 @@ class galera::replica (
   Integer[1, 65535]                                                              $health_port          = 9201,
   Optional[Galera::Address]                                                      $health_address       = undef,
   Hash[
-    Pattern[/\A[\w.-]+\z/],
-    Hash[Pattern[/\A[\w.-]+\z/], Variant[Pattern[/\A[^\n\0]*\z/], Numeric, Boolean]]
+    String[1],
+    Hash[String[1], Optional[Variant[Galera::Option_value, Deferred, Sensitive[Deferred], Array]]]
   ]                                                                              $override_options     = {},
+  Optional[Galera::Client_tls]                                                   $client_tls           = undef,
+  Optional[Variant[String, Array]]                                               $orchestrator_url     = undef,
   Optional[Array[String[1], 1]]                                                  $packages             = undef,
   Galera::Service_name                                                           $service_name         = 'mariadb',
   Optional[Variant[String, Integer]]                                             $restore_memory       = undef,
@@ -96,6 +102,10 @@ class galera::replica (
   $unit     = '/etc/systemd/system/galera-replica.service'
   $dropins  = "/etc/systemd/system/${service_name}.service.d"
   $dropin   = "${dropins}/galera-replica.conf"
+  $restarts = '/etc/needrestart/conf.d/galera-replica.conf'
+  $pem      = '/var/lib/galera-member/tls/clients.pem'
+
+  $both_roles = 'this node cannot be a replica and a member: set galera::replica to absent, or remove the member and its backups'
 
   exec { 'reload systemd for galera-replica':
     command     => 'systemctl daemon-reload',
@@ -116,7 +126,12 @@ class galera::replica (
       ensure => stopped,
       enable => false,
     }
-    -> file { [$unit, $dropin, '/var/lib/galera-replica', '/run/galera-replica']:
+    -> exec { 'remove the replica from the status':
+      command => "${launcher} sign-off",
+      onlyif  => 'test -e /var/lib/galera-replica/orchestrator.json',
+      path    => ['/usr/bin', '/bin'],
+    }
+    -> file { [$unit, $dropin, $restarts, '/var/lib/galera-replica', '/run/galera-replica']:
       ensure => absent,
       force  => true,
       backup => false,
@@ -129,6 +144,11 @@ class galera::replica (
     galera::checked('repository', 'repository')
     galera::checked('endpoint', 's3_endpoint')
     galera::check_repository('galera::replica')
+    if getvar('galera::service_name') == $service_name {
+      fail($both_roles)
+    }
+
+    contain galera::confinement
 
     $all_packages = $packages.lest || {
       lookup('galera::member::packages', { 'default_value' => ['mariadb-server'] }) + lookup('galera::backup::packages')
@@ -153,6 +173,26 @@ class galera::replica (
         content => epp('galera/mariadb-replica.conf.epp');
     }
 
+    if $facts['galera_needrestart'] == true {
+      file { $restarts:
+        ensure  => file,
+        owner   => 'root',
+        group   => 'root',
+        mode    => '0644',
+        content => epp('galera/needrestart-replica.conf.epp', { 'service' => $service_name }),
+      }
+    }
+
+    if $client_tls {
+      galera_client_certificate { 'replica':
+        path    => $pem,
+        service => $service_name,
+        require => [Class['galera::confinement'], Package[$all_packages[0]]],
+        before  => Galera_backup['_replica'],
+        *       => $client_tls,
+      }
+    }
+
     $option_file = lookup('galera::config_file', { 'default_value' => '/etc/mysql/mariadb.conf.d/80-galera.cnf' })
 
     galera_backup { '_replica':
@@ -166,6 +206,8 @@ class galera::replica (
       rclone_options       => unless $rclone_options.empty { $rclone_options },
       sftp_private_key     => $sftp_private_key,
       sftp_password        => $sftp_password,
+      override_options     => galera::checked_options($override_options),
+      admission            => if $trusted['authenticated'] == 'remote' { galera::admission("${cluster}/replicas", 'Galera::Replica') },
       settings             => {
         'cluster'        => $cluster,
         'member'         => $trusted['certname'],
@@ -177,16 +219,17 @@ class galera::replica (
         's3_region'      => $s3_region,
         'sftp_host_keys' => galera::host_keys($sftp_host_keys),
         'replica'        => {
-          'delay'            => if $delay { galera::seconds(galera::checked('duration', 'delay')) } else { 0 },
-          'max_lag'          => galera::seconds(galera::checked('duration', 'max_lag')),
-          'skip_local_ddl'   => $skip_local_ddl,
-          'health_port'      => $health_port,
-          'health_address'   => $health_address,
-          'options'          => $override_options,
-          'option_directory' => $option_file.regsubst('/[^/]*\z', ''),
+          'delay'              => if $delay { galera::seconds(galera::checked('duration', 'delay')) } else { 0 },
+          'max_lag'            => galera::seconds(galera::checked('duration', 'max_lag')),
+          'skip_local_ddl'     => $skip_local_ddl,
+          'health_port'        => $health_port,
+          'health_address'     => $health_address,
+          'option_directory'   => $option_file.regsubst('/[^/]*\z', ''),
+          'client_certificate' => if $client_tls { $pem },
+          'orchestrators'      => galera::checked('orchestrator', 'orchestrator_url').then |$urls| { [$urls].flatten },
         }.filter |$_, $value| { $value != undef },
       }.filter |$_, $value| { $value != undef },
-      require              => [File[$libexec], Package[$all_packages]].flatten,
+      require              => [File[$libexec], Class['galera::confinement'], Package[$all_packages]].flatten,
     }
 
     service { 'galera-replica.service':

@@ -63,6 +63,7 @@ struct Process {
   std::deque<KeptDeadLetter> dead_letters;          // the last ones
   View view;
   BlindHosts blind_hosts;
+  std::map<std::string, ReplicaReport> replicas;   // by certname
   std::uint64_t shown = 0;                          // the revision of what watchers add to that; 0: nothing yet
   Timeline timeline;
   bool followed = false;                            // since it is served: what is new is an event

@@ -54,4 +54,10 @@ struct View {
 // The hosts that have reported that they reach no member's watcher, by certname, with the time of their last report
 using BlindHosts = std::map<std::string, engine::Instant>;
 
+// What a replica has last reported
+struct ReplicaReport {
+  boost::json::object status;
+  engine::Instant heard;
+};
+
 }  // namespace plan::orchestrator

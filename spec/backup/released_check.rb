@@ -73,7 +73,7 @@ RSpec.describe 'a repository of a released version' do
       add_records('demoted')
       replica.command('promote', yes: true)
       expect_rows(replica, 'latest')
-      expect { guard.before_start }.to raise_error(/the replica db4 was promoted/)
+      expect { guard.fence.pass }.to raise_error(/the replica db4 was promoted/)
       FileUtils.cp("#{fixture}/moved/promoted/state.json", LoopbackReplica::REPLICA::Host::DIRECTORY)
       expect(replica.command('status')).to include('state' => 'promoted', 'position' => '102')
     ensure
@@ -83,12 +83,12 @@ RSpec.describe 'a repository of a released version' do
 
     it 'lets a demoted member start while no replica is promoted' do
       add_records('demoted')
-      expect { guard.before_start }.to change(guard, :site).from('demoted').to(nil)
+      expect { guard.fence.pass }.to change { guard.fields['site'] }.from('demoted').to(nil)
     end
 
     it 'starts no member after the promotion' do
       add_records('promoted')
-      expect { guard.before_start }.to raise_error(/the replica db4 was promoted/)
+      expect { guard.fence.pass }.to raise_error(/the replica db4 was promoted/)
     end
   end
 end

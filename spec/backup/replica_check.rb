@@ -2,47 +2,14 @@
 
 # Run by tools/test-backup: a replica has the cluster's rows, or says that it may not.
 require 'net/http'
-require_relative '../support/loopback_replica'
+require_relative '../support/followed_cluster'
 require 'puppet_x/galera/backup/logs/statements'
 require 'puppet_x/galera/backup/sites/demotion'
 
 RSpec.describe 'a replica of a real cluster' do
   sites = ArchivedCluster::BACKUP::Sites
 
-  before(:context) { @cluster = ArchivedCluster.new }
-  after(:context) { @cluster.stop }
-
-  attr_reader :cluster, :replica
-
-  before do
-    cluster.reset
-    cluster.sql('CREATE TABLE orders (id INT PRIMARY KEY); INSERT INTO orders VALUES (1); ' \
-                'CREATE OR REPLACE USER till@localhost; GRANT ALL ON shop.* TO till@localhost')
-    back_up
-    @replica = LoopbackReplica.new
-    expect_orders '1'
-  end
-
-  after { replica.remove }
-
-  def back_up
-    cluster.back_up
-    cluster.archive(['db1'])
-  end
-
-  def write(statements)
-    cluster.sql(statements)
-    cluster.archive(['db1'])
-  end
-
-  def expect_orders(ids, *problems)
-    expect(replica.follow).to match_array(problems), -> { replica.problems.inspect }
-    expect(replica.sql('SELECT GROUP_CONCAT(id ORDER BY id) FROM shop.orders', user: 'till')).to eq(ids)
-  end
-
-  def insert_as_application
-    replica.sql('INSERT INTO shop.orders VALUES (9)', user: 'till')
-  end
+  include_context 'with a replica that has one order'
 
   it 'follows, refuses writes, and takes them after a forced promotion' do
     write('INSERT INTO orders VALUES (2); CREATE EVENT tidy ON SCHEDULE EVERY 1 DAY DO DO 0')
@@ -65,7 +32,7 @@ RSpec.describe 'a replica of a real cluster' do
     demotion = sites::Demotion.new(member.config, ArchivedCluster::QUIET, spool: member.spool, unit: fake_unit)
     demotion.call('d1', %w[db1]) { cluster.sql('CREATE TABLE last (id INT PRIMARY KEY)') }
     expect { replica.command('promote', yes: true) }.to raise_error(/last statements are not in the archive/)
-    sites::Guard.new(member.config).before_start
+    sites::Guard.new(member.config).fence.pass
     expect { replica.command('promote', yes: true) }.to raise_error(/may still take writes/)
     demotion.call('d2', %w[db1]) { write('DO 0') }
     write('INSERT INTO orders VALUES (2)')
@@ -74,36 +41,9 @@ RSpec.describe 'a replica of a real cluster' do
     guard = sites::Guard.new(member.config)
     replica.command('promote', yes: true)
     expect_orders '1,2'
-    expect { guard.watch { nil } }.to raise_error(/db4 was promoted/).and change(guard, :site).from('demoted')
-    expect { guard.before_start }.to raise_error(/the replica db4 was promoted/)
-  end
-
-  it 'withdraws a demotion later if the member was started without the repository' do
-    member = cluster.members['db1']
-    guard = sites::Guard.new(member.config, marks = sites::Marks.new('overridden'))
-    guard.fence.demote('d1', %w[db1]) { { 'state_uuid' => member.state.state_uuid, 'seqno' => 1, 'statements' => 0 } }
-    File.rename('/srv/backups', '/srv/away')
-    expect(Puppet).to receive(:err).with(/both sites would take writes.*touch /) { marks.add('override') }
-    guard.before_start
-    File.rename('/srv/away', '/srv/backups')
-    guard.watch { member.state.state_uuid }
-    expect(marks.to_a).to eq([])
-    expect { replica.command('promote') }.to raise_error(/may still take writes/)
-  end
-
-  it 'stops a fenced member that still runs when it is promoted' do
-    member = cluster.members['db1']
-    allow(member.config).to receive_messages(fenced?: true)
-    guard = sites::Guard.new(member.config, sites::Marks.new('fenced'))
-    guard.watch { member.state.state_uuid }
-    replica.command('promote', force: true, yes: true)
-    fake_unit = instance_double(PuppetX::Galera::Unit, look: double(invocation: 'start-1'))
-    allow(PuppetX::Galera::Unit).to receive(:new).and_return(fake_unit)
-    FileUtils.mkdir_p('/run/galera-watch')
-    expect(fake_unit).to receive(:control).with('stop', '--no-block') do
-      double(ok?: File.read('/run/galera-watch/stop-at-once') == 'start-1')
-    end
-    expect { guard.watch { member.state.state_uuid } }.to raise_error(/db4 was promoted/)
+    expect { guard.watch { nil } }.to raise_error(/db4 was promoted/)
+    expect(guard.fields).to include('site' => 'promoted')
+    expect { guard.fence.pass }.to raise_error(/the replica db4 was promoted/)
   end
 
   it 'gives out no number twice if a reservation is uploaded after its rows' do
@@ -242,7 +182,9 @@ RSpec.describe 'a replica of a real cluster' do
     replica.with_service do
       Timeout.timeout(120) { sleep(0.5) until replica.sql('SELECT MAX(id) FROM shop.orders') == '2' }
       Timeout.timeout(120) { sleep(0.5) until get.call('/').body == "following source_silent\n" }
+      idle = Array.new(24) { TCPSocket.new('127.0.0.1', 9201) }
       expect(%w[/ /fresh /other].map { |path| get.call(path).code }).to eq(%w[200 503 404])
+      expect(IO.select(idle, nil, nil, 0)).to be_nil # none had to time out first
       expect(get.call('/metrics').body).to include(%({cluster="c1",code="source_silent",severity="warning"} 1\n))
       expect(replica.command('pause')['said']).to eq(["the replica is paused at position #{cluster.mark - 1}"])
     end

@@ -17,6 +17,26 @@ RSpec.describe 'galera::replica' do
     expect(resource.sensitive_parameters).to eq([:key])
   end
 
+  context 'with AppArmor, needrestart and a certificate' do
+    let(:facts) { { galera_apparmor: true, galera_needrestart: true } }
+    let(:more) { { client_tls: { certificate: '/db.pem', key: '/db.key', names: ['db'] } } }
+
+    it 'is set up as a member is' do
+      is_expected.to compile.with_all_deps
+      is_expected.to contain_file('/var/lib/galera-member/apparmor').with_content(%r{/var/lib/mysql\.\{restore})
+      is_expected.to contain_file('/etc/needrestart/conf.d/galera-replica.conf').with_content(/\|mariadb\\.service/)
+      is_expected.to contain_galera_client_certificate('replica').that_comes_before('Galera_backup[_replica]')
+    end
+  end
+
+  %i[pre_condition post_condition].each do |place|
+    context "with a member as its #{place}" do
+      let(place) { "class { 'galera::member': cluster => 'c2' }" }
+
+      it { is_expected.to compile.and_raise_error(/cannot be a replica and a member/) }
+    end
+  end
+
   context 'without the credentials for S3' do
     let(:more) { { repository: 's3://backups/databases' } }
 

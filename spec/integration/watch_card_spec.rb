@@ -56,7 +56,8 @@ RSpec.describe PuppetX::Plan::WatchCard do
         apply(manifest)
         read['agent']['command'].take_while { |word| word != 'agent' }
       end
-      expect(commands).to eq([[RbConfig.ruby, '--disable=did_you_mean', "-r#{quick}", puppet], [puppet], [puppet]])
+      tuned = ['/usr/bin/env', /RUBY_GC/, /RUBY_GC/, RbConfig.ruby, '--disable=did_you_mean', "-r#{quick}", puppet]
+      expect(commands).to match([tuned, [puppet], [puppet]])
     end
 
     it 'is for root alone, and no change of the run' do

@@ -119,6 +119,13 @@ RSpec.describe 'the page of the orchestrator' do
     expect(browser.complaints).to be_empty
   end
 
+  it 'shows replicas with their lag' do
+    visit Clusters.healthy(replicas: [{ name: '<b>db4', state: 'following', lag_seconds: 7, ready: true },
+                                      { name: 'db5', state: 'silent', lag_seconds: nil, ready: false }])
+    expect(browser.text('#replicas')).to match(/<b>db4\s+following\s+7.s\s+yes\s+db5\s+silent\s+unknown\s+no/)
+    expect(browser.complaints).to be_empty
+  end
+
   it 'shows rehearsed restores apart from what is archived' do
     running = [{ member: 'db3', since_ms: Clusters.ago(130), progress: 'replaying' }]
     failed = Clusters.backup[:rehearsal].merge(last: { time_ms: Clusters.ago(300), problem: 'x' }, running: running)

@@ -11,7 +11,7 @@ module CheckCases
   # A member's codes that need no row in docs/duties.md
   WITHOUT_LIMITS = {
     'its server is not Synced' => %w[member_down member_needs_agent member_stopped_by_hand member_waiting start_failing
-                                     transfer_failing work_stalled],
+                                     start_fenced transfer_failing work_stalled],
     'nothing is known against it' => %w[clients_unproven member_silent no_watcher watcher_denied],
     'all members may have it' => %w[client_certificate_expired member_behind writes_stalled],
     'proxies or a drain take its clients' => %w[client_port_unreachable health_port_failing member_withdrawn
@@ -92,6 +92,13 @@ module CheckCases
     'backup_failed' => -> { see_backup(backup: { error: ERROR }) },
     'backup_not_verified' => -> { see_backup(backup: { repository: { newest: BackupFiles.stored(Time.now.to_i) } }) },
     'expiry_failed' => -> { see_backup(backup: { remark: { code: 'expiry_failed', text: 'denied', next: 'allow' } }) },
+    'two_sites' => -> { see_backup(archive: { rival: 'db4' }) },
+    'start_fenced' => lambda {
+      see(1, server: 'starting', sql: 'none', work: { 'fence-nightly' => { start_waits: { text: 'a', next: 'b' } } })
+    },
+    'replica_degraded' => -> { see_replica(state: 'paused', problem: 'it applies nothing') },
+    'replica_silent' => -> { see_replica(state: 'silent') },
+    'repository_caches' => -> { see_backup(backup: { remark: { code: 'repository_caches', text: 'a', next: 'b' } }) },
     'archiver_failed' => -> { see_backup(archive: { error: ERROR }) },
     'archive_behind' => -> { see_backup(archive: { archived: { time: Time.now.to_i - 900 } }) },
     'archive_gap' => -> { see_backup(archive: { restorable: { gap: {} } }) },

@@ -24,7 +24,7 @@ class LoopbackReplica
       'enable replica') ;;
       'restart replica') $0 stop replica; $0 start replica ;;
       'start replica')
-        if runs || [ -e #{REPLICA::Swap::BARRIER} ]; then exit; fi
+        if runs || [ -e #{REPLICA::Host::BARRIER} ]; then exit; fi
         exec 9>/run/replica.lock && flock 9
         setsid env $(cat #{ENVIRONMENT_FILE} 2>/dev/null) $server >>/tmp/replica.log 2>&1 </dev/null &
         echo $! >/run/replica.pid

@@ -57,6 +57,12 @@ class StagedCluster
     see(1, work: BackupFiles.at(Time.now.to_i, **changes))
   end
 
+  # Without fields, the replica leaves. Returns the response.
+  def see_replica(admission: @daemon.admission('db4', 'cluster_1/replicas', 'Galera::Replica'), **status)
+    body = { admission: admission, status: (status if status.any?) }
+    @daemon.post("#{ReusableDaemon::CLUSTER}/replicas", body.compact, 'db4')
+  end
+
   def see_proxies(states, reaches: true, **more)
     see(ALL, details: { proxies: states.transform_values { |state| { state: state, reaches: reaches, **more } } })
   end

@@ -37,6 +37,10 @@ class TwoSites
       self
     end
 
+    alias_method :storage, :config
+
+    def incoherence; end
+
     def location; end
 
     def check_present; end
@@ -60,11 +64,15 @@ class TwoSites
     end
 
     def add(id)
-      attempt.set([:mark, member], id)
+      change { |marks| marks | [id] }
     end
 
-    def delete(_)
-      attempt.set([:mark, member], nil)
+    def delete(id)
+      change { |marks| marks - [id] }
+    end
+
+    def change
+      attempt.atomically { |world| world.store([:mark, member], yield(world[[:mark, member]].to_a).sort).then { nil } }
     end
   end
 
@@ -84,6 +92,7 @@ class TwoSites
 
   def successors(world, progress)
     judge(world)
+    @outcomes << :no_way_out if progress.all?(&:empty?) && !way_out?(world)
     progress.each_with_index.flat_map do |(number, answers), index|
       next [] unless answers
 
@@ -102,6 +111,16 @@ class TwoSites
 
   def cut((verb, host), world)
     [world.merge({ cuts: 0 }, verb == :start ? { [:unit, host] => nil } : {}), [1, []]]
+  end
+
+  # `promote --undo` on each replica, and `start`
+  def way_out?(world)
+    after = world.dup
+    [[:undo, 'db4'], [:undo, 'db5'], [:start, 'db1']].each do |actor|
+      answers = []
+      _, (_, answers) = advance(actor, after, 0, answers) while answers
+    end
+    after[:seqno] > world[:seqno]
   end
 
   def judge(world)
@@ -131,9 +150,32 @@ class TwoSites
     attempt.set([:unit, host], nil)
   end
 
+  def takeover(attempt, host)
+    SITES::Takeover.new(SITES::Records.new(FakeRepository.new(attempt, host)), 'u')
+  end
+
   def promote(attempt, host, number)
-    takeover = SITES::Takeover.new(SITES::Records.new(FakeRepository.new(attempt, host)), 'u')
-    takeover.withdraw(["#{host}-0"]) if number.positive?
-    takeover.claim("#{host}-#{number}") { |seqno| attempt.set([:promoted, host], seqno) }
+    undo(attempt, host, number) if number.positive?
+    takeover(attempt, host).claim("#{host}-#{number}") { |seqno| attempt.set([:promoted, host], seqno) }
+  end
+
+  def undo(attempt, host, _)
+    attempt.set([:promoted, host], nil)
+    takeover(attempt, host).withdraw
+  end
+
+  def promote_and_undo(attempt, host, number)
+    promote(attempt, host, number)
+    takeover(attempt, host).announce("#{host}-#{number}")
+    undo(attempt, host, number)
+  end
+
+  # A drill by `promote --force`, whose server is gone. A member gets `fenced => true` afterwards. The command for
+  # drills has no step in the repository.
+  def forget_drill(attempt, host, _)
+    takeover(attempt, host).announce('f')
+    2.times { fence(attempt, 'db1').review(fenced: true) }
+  rescue SITES::Fence::Closed
+    @outcomes << :stopped_by_drill
   end
 end

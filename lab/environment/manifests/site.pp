@@ -129,6 +129,7 @@ node 'replica.lab.test' {
     cluster    => lookup('lab::cluster'),
     key        => Sensitive($backup['key']),
     repository => $backup['repository'],
+    *          => lookup('lab::replica_parameters', { 'default_value' => {} }),
   }
 }
 

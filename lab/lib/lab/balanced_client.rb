@@ -11,7 +11,8 @@ module Lab
 
     attr_reader :failures
 
-    def initialize(proxy, *options)
+    def initialize(proxy, *options, statement: 'SELECT 1')
+      @statement = statement
       @proxy = proxy
       @options = options
       @answers = 0
@@ -46,7 +47,7 @@ module Lab
     private
 
     def connect
-      result = Shell.try(*command, '--execute=SELECT 1')
+      result = Shell.try(*command, "--execute=#{@statement}")
       result.ok? ? @answers += 1 : @failures << result.err.strip
       sleep PAUSE
     end

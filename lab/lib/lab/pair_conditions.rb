@@ -1,21 +1,11 @@
 # frozen_string_literal: true
 
+require_relative 'broken_share'
+
 module Lab
   # Standing conditions, under which a production cluster still serves. Each public method is one: it sets it up, yields
   # for the event, and removes it, unless the status should advise that. They run in a PairCourse.
   module PairConditions
-    MOUNT_UNIT = <<~UNIT
-      [Unit]
-      Before=mariadb.service
-      [Service]
-      Type=oneshot
-      RemainAfterExit=yes
-      ExecStart=sh -ec '%<mount>s'
-      ExecStop=umount --lazy --no-canonicalize #{Settings::REPOSITORY}
-      [Install]
-      WantedBy=multi-user.target
-    UNIT
-
     def other_rows
       sql(subject, "#{ModuleFault::HERE} DELETE FROM app.transactions WHERE id = #{@workload.history.promised.first}")
       raise Error, 'the comparison has found no difference' unless operator.galera('compare').status == 2
@@ -24,14 +14,11 @@ module Lab
     end
 
     def unmounted_repository(&event)
-      cover_repository("mount -t tmpfs -o ro none #{Settings::REPOSITORY}", &event)
+      BrokenShare.unmounted(setup.servers, &event)
     end
 
-    # A fake of a share whose server is gone: nobody answers this file system's requests.
     def hanging_repository(&event)
-      cover_repository('test -e /dev/fuse || mknod /dev/fuse c 10 229; exec 3<>/dev/fuse; mount -i -t fuse -o ' \
-                       "fd=3,rootmode=40000,user_id=0,group_id=0,allow_other none #{Settings::REPOSITORY}; sleep inf &",
-                       &event)
+      BrokenShare.hanging(setup.servers, &event)
     end
 
     def reloaded_proxies
@@ -80,12 +67,6 @@ module Lab
       machines.each { |machine| machine.run('sh', '-c', start) }.each(&:sync)
       yield
       machines.each { |machine| machine.run('sh', '-c', finish) }
-    end
-
-    # A unit, so that it lasts through a reboot
-    def cover_repository(mount, &event)
-      setup.servers.each { |one| one.write('/etc/systemd/system/lab-share.service', format(MOUNT_UNIT, mount: mount)) }
-      between(setup.servers, 'systemctl enable --now lab-share', 'systemctl disable --now lab-share', &event)
     end
   end
 end

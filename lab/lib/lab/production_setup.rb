@@ -61,9 +61,9 @@ module Lab
     end
 
     def renew_certificate
-      addresses = (names + proxy_names).map { |name| Settings.address(name) }
+      addresses = [*names, *proxy_names, replica.name].map { |name| Settings.address(name) }
       own = SiteCertificate.issue(Settings.path('proxy1.lab.test'), authority, addresses: addresses)
-      SiteCertificate.install(servers, own)
+      SiteCertificate.install([*servers, replica], own)
     end
 
     private
@@ -76,7 +76,7 @@ module Lab
 
     def seed_replica(server)
       Shell.wait_until('the fences', seconds: READY_SECONDS, every: 1) do
-        servers.all? { |machine| machine.try('test', '-e', '/var/lib/galera-archive/nightly/fence/always').ok? }
+        servers.all? { |machine| Dir.glob('var/lib/galera-archive/nightly/fence/*', base: machine.disk).any? }
       end
       server.run(*server.puppet, 'galera', 'backup', Settings::CLUSTER, '--timeout', "#{READY_SECONDS}s")
       run = AgentRun.new(replica, shown: false).call

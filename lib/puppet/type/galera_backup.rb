@@ -26,6 +26,14 @@ Puppet::Type.newtype(:galera_backup) do
     desc 'The path of the script with which units start the work.'
   end
 
+  newparam(:override_options) do
+    desc 'As in `galera::replica`.'
+  end
+
+  newparam(:admission) do
+    desc 'What lets a replica report to the orchestrator. It differs in each catalog, which counts as no change.'
+  end
+
   secrets.each do |secret|
     newparam(secret) { desc 'As in `galera::backup`.' }
   end
@@ -44,7 +52,8 @@ Puppet::Type.newtype(:galera_backup) do
 
   # Puppet warns that it cannot hide parameters. These are never logged.
   def set_sensitive_parameters(names) # rubocop:disable Naming/AccessorMethodName
-    (names & self.class.secrets).each { |name| parameter(name)&.sensitive = true }
-    super(names - self.class.secrets)
+    hidden = [*self.class.secrets, :override_options]
+    (names & hidden).each { |name| parameter(name)&.sensitive = true }
+    super(names - hidden)
   end
 end

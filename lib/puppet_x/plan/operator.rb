@@ -119,6 +119,10 @@ module PuppetX
         get("#{path_of(title)}/overview?blind=1")
       end
 
+      def report_replica(title, admission, status)
+        post("#{path_of(title)}/replicas", { 'admission' => admission, 'status' => status }.compact)
+      end
+
       # How a cluster is, as soon as anything differs from revision +since+, or after +wait_ms+; with the revision.
       def news(title, since, wait_ms)
         all = get("/plan/v1/overview?#{since && "since=#{since}&"}wait_ms=#{wait_ms}", wait: wait_ms / 1000.0)

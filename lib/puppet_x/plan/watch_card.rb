@@ -18,6 +18,8 @@ module PuppetX
       # Makes runs quicker with some releases of Ruby; the class galera::watcher installs it.
       QUICK_AUTOLOAD = 'quick_autoload.rb'
       SLOW_RUBIES = Gem::Requirement.new('>= 3.1', '< 3.2.3')
+      # Ruby would otherwise spend a sixth of the run on collecting garbage while its heap grows.
+      HEAP = %w[RUBY_GC_HEAP_INIT_SLOTS=1000000 RUBY_GC_MALLOC_LIMIT=32000000].freeze
 
       # +name+: of the file. +cluster+: gives the one that the process is in. +connection+: gives what the native engine
       # gets to reach the orchestrator.
@@ -121,7 +123,7 @@ module PuppetX
         slow = SLOW_RUBIES.satisfied_by?(Gem::Version.new(RUBY_VERSION))
         return [] unless slow && File.exist?(file) && ruby_script?(program)
 
-        [RbConfig.ruby, '--disable=did_you_mean', "-r#{file}"]
+        ['/usr/bin/env', *HEAP, RbConfig.ruby, '--disable=did_you_mean', "-r#{file}"]
       end
 
       # Some packages have a shell script in its place.

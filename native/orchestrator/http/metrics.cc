@@ -5,6 +5,7 @@
 #include <initializer_list>
 #include <map>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "orchestrator/planned.h"
@@ -223,12 +224,12 @@ void add_checks(Page& page, const boost::json::value& overview) {
   add_entries(page, overview, {"accepted"});
 }
 
-// A metric of each backup, and the JSON pointer to its value in the overview
-struct BackupMetric {
+// A metric of each backup or replica, and the JSON pointer to its value in the overview
+struct RowMetric {
   std::string_view name, pointer, help;
 };
 
-constexpr std::array<BackupMetric, 19> kBackupMetrics{{
+constexpr std::array<RowMetric, 19> kBackupMetrics{{
     {"backup_newest_timestamp_seconds", "/newest/time_ms", "When the newest backup was made."},
     {"backup_newest_size_bytes", "/newest/bytes", "Size of the newest backup in the repository."},
     {"backup_verified_timestamp_seconds", "/verified/time_ms", "When the newest verified backup was made."},
@@ -250,6 +251,11 @@ constexpr std::array<BackupMetric, 19> kBackupMetrics{{
     {"backup_rehearsal_errors", "/rehearsal/errors", "Members that could not rehearse a restore since the last result."},
 }};
 
+constexpr std::array<RowMetric, 2> kReplicaMetrics{{
+    {"replica_lag_seconds", "/lag_seconds", "Age of a replica's last transaction, beyond its delay."},
+    {"replica_ready", "/ready", "1 while a replica follows, and could take over."},
+}};
+
 // "": there is no sample.
 std::string backup_sample(const boost::json::value& backup, std::string_view pointer) {
   boost::system::error_code missing;
@@ -260,13 +266,14 @@ std::string backup_sample(const boost::json::value& backup, std::string_view poi
   return value->is_int64() ? std::to_string(value->get_int64() / (pointer.ends_with("_ms") ? 1000 : 1)) : "";
 }
 
-void add_backups(Page& page, const boost::json::value& overview) {
-  for (const auto& metric : kBackupMetrics) {
+// `label`: the overview's list is its plural.
+void add_rows(Page& page, const boost::json::value& overview, const std::string& label, std::span<const RowMetric> metrics) {
+  for (const auto& metric : metrics) {
     page.family(metric.name, "gauge", metric.help);
     for (const auto& cluster : overview.at("clusters").as_array()) {
-      for (const auto& backup : cluster.at("backups").as_array()) {
-        const std::string value = backup_sample(backup, metric.pointer);
-        if (!value.empty()) page.sample(value, {{"cluster", text(cluster.at("cluster"))}, {"backup", text(backup.at("name"))}});
+      for (const auto& row : cluster.at(label + "s").as_array()) {
+        const std::string value = backup_sample(row, metric.pointer);
+        if (!value.empty()) page.sample(value, {{"cluster", text(cluster.at("cluster"))}, {label, text(row.at("name"))}});
       }
     }
   }
@@ -346,7 +353,8 @@ std::string metrics_text(const Service& service, const Gauges& gauges, Instant n
   const boost::json::value overview = service.overview(now, report_age);
   Health(overview).add(page);
   add_checks(page, overview);
-  add_backups(page, overview);
+  add_rows(page, overview, "replica", kReplicaMetrics);
+  add_rows(page, overview, "backup", kBackupMetrics);
   add_failed_rehearsals(page, overview);
   add_expiries(page, expiries(gauges, overview));
   return page.take();

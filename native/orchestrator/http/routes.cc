@@ -133,6 +133,21 @@ Response metrics(const Call& call) {
   return {200, metrics_text(call.service, call.gauges, call.now, *age), std::string(kMetricsType)};
 }
 
+// Only a shared store can have any.
+void add_standbys(boost::json::value& cluster, const RoleStatus& status) {
+  if (!status.shared) return;
+  auto& names = cluster.as_object()["standbys"].emplace_array();
+  for (const auto& one : status.orchestrators) {
+    if (one.role == Role::standby) names.emplace_back(one.name);
+  }
+}
+
+Response replica_report(const Call& call) {
+  if (!call.request.peer) return error_response(call.service, Error{"forbidden", "a replica reports over HTTPS, with its certificate"});
+  const auto error = call.service.record_replica(call.segments.front(), call.request.peer->certname, call.request.body, call.now);
+  return error ? error_response(call.service, *error) : json_response(boost::json::object{});
+}
+
 // How a cluster is now.
 Response overview(const Call& call) {
   const auto age = report_age(call);
@@ -140,8 +155,10 @@ Response overview(const Call& call) {
   const std::string& title = call.segments.front();
   // On this route, because it is the only one that sites allow their proxies.
   if (call.request.peer && call.query.contains("blind")) call.service.record_blind_host(title, call.request.peer->certname, call.now);
-  const boost::json::value json = call.service.overview(title, call.now, *age);
-  return json.is_null() ? error_response(call.service, unknown_cluster(title)) : json_response(json);
+  boost::json::value json = call.service.overview(title, call.now, *age);
+  if (json.is_null()) return error_response(call.service, unknown_cluster(title));
+  add_standbys(json, call.gauges.role);
+  return json_response(json);
 }
 
 // All of them, or, with `since`, what became of them.
@@ -157,7 +174,9 @@ Response overviews(const Call& call) {
   }
   const auto age = report_age(call);
   if (!age) return error_response(call.service, age.error());
-  return json_response(call.service.overview(call.now, *age));
+  boost::json::value json = call.service.overview(call.now, *age);
+  for (auto& one : json.at("clusters").as_array()) add_standbys(one, call.gauges.role);
+  return json_response(json);
 }
 
 template <boost::json::value (Service::*describe)(std::string_view title) const>
@@ -243,6 +262,7 @@ constexpr auto kRoutes = std::to_array<Route>({
     {"GET", "/plan/v1/clusters/{}/net", Access::operators, part_of_cluster<&Service::describe_net>},
     {"POST", "/plan/v1/clusters/{}/dead-letters/{}/retry", Access::keepers, retry},
     {"POST", "/plan/v1/clusters/{}/inputs/{}", Access::keepers, order},
+    {"POST", "/plan/v1/clusters/{}/replicas", Access::anybody, replica_report},
 });
 
 bool needs_store(const Route& route) { return route.path.starts_with("/plan/v1/") && route.answer != orchestrators; }

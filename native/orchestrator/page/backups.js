@@ -1,4 +1,4 @@
-// The backups of one cluster. Errors and overdue backups are among its notices.
+// The backups of one cluster, and the replicas that follow them. Errors and overdue backups are among its notices.
 
 import { element, foreign } from './dom.js';
 import { cell, past } from './parts.js';
@@ -18,6 +18,15 @@ export function backupRow(backup) {
     cell('Archived', ...archived(backup)),
     cell('Rehearsed', ...rehearsed(backup)),
     cell('Running', ...running(backup)));
+}
+
+/** @param {import('./feed.js').Replica} replica */
+export function replicaRow(replica) {
+  return element('tr', { role: 'row', 'data-key': replica.name },
+    element('th', { role: 'rowheader', scope: 'row' }, foreign(replica.name)),
+    cell('State', foreign(replica.state)),
+    cell('Lag', replica.lag_seconds === null ? quiet('unknown') : span(replica.lag_seconds * 1000)),
+    cell('Can take over', replica.ready ? 'yes' : 'no'));
 }
 
 /** @param {(Node | string | null)[]} content */

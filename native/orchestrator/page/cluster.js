@@ -1,6 +1,6 @@
 // One cluster: what is wrong first, then what to do, then who is in it.
 
-import { backupRow } from './backups.js';
+import { backupRow, replicaRow } from './backups.js';
 import { byId, element, foreign, show } from './dom.js';
 import { cell, headline, isPlanned, members, notices, past, plannedWork, problems, sign, todo } from './parts.js';
 
@@ -33,6 +33,7 @@ export function showCluster(cluster) {
   showSection('planned', 'planned-work', plannedWork(cluster));
   showSection('noticed', 'notices', notices(cluster));
   showSection('members-section', 'members', cluster.members.map((one) => row(one, cluster)));
+  showSection('replicas-section', 'replicas', (cluster.replicas ?? []).map(replicaRow));
   showSection('backups-section', 'backups', cluster.backups.map(backupRow));
   showSection('decided', 'decisions', cluster.decisions.map((one) => element('li', {},
     foreign([one.decision, one.member].filter(Boolean).join(' ')), ' by ', foreign(one.by ?? 'an unknown operator'))));

@@ -23,9 +23,10 @@ const RARELY = 15_000; // when nobody looks, since a held call takes one of the 
  * @typedef {{name: string, count: number | null, oldest: StoredBackup | null, newest: StoredBackup | null,
  *            verified: StoredBackup | null, archive: {has_gap: boolean, lost_files?: number} | null,
  *            restorable: {from_ms: number, until_ms: number} | null, rehearsal?: Rehearsal | null, running: Work[]}} Backup
+ * @typedef {{name: string, state: string, lag_seconds: number | null, ready: boolean}} Replica
  * @typedef {{decision: string, member: string | null, by: string | null}} Decision
  * @typedef {{cluster: string, plan: string, revision: number, health: string, state: string | null, size: number | null,
- *            problems: Problem[], notices: Notice[], waits: Wait[], members: Member[], backups: Backup[],
+ *            problems: Problem[], notices: Notice[], waits: Wait[], members: Member[], backups: Backup[], replicas?: Replica[],
  *            decisions: Decision[], paused?: boolean, accepted?: Notice[]}} Cluster
  * @typedef {{revision: number, now_ms: number, clusters: Cluster[]}} Overview
  * @typedef {{id: number, at_ms: number, member: string | null, text: string, topic?: string, value?: string, changes?: number,

@@ -1,4 +1,5 @@
 // What is known between agent runs, and what the plan makes of it.
+#include "orchestrator/access/admission.h"
 #include "orchestrator/watch.h"
 
 #include <algorithm>
@@ -20,7 +21,7 @@ constexpr const char* kFunction = "overview";   // of a plan that has one
 constexpr std::size_t kMaxSeenFields = 32, kMaxSeenText = 256, kMaxDetailBytes = 64 * 1024;
 constexpr std::size_t kMaxWorkBytes = 128 * 1024;
 constexpr int kMaxDetailDepth = 8, kMaxWorkDepth = 10;
-constexpr std::chrono::seconds kWithoutWatcher{60};
+constexpr std::chrono::seconds kWithoutWatcher{60}, kReplicaSilence{60};
 constexpr const char* kFixThePlan =
     "'journalctl -u plan-orchestrator' shows the error; fix the plan, and run 'puppet agent -t' on the orchestrator's host";
 
@@ -277,14 +278,14 @@ boost::json::array notices(const boost::json::value& answer, std::string_view na
 }
 
 // As the plan describes them. Another plan may have a field of that name for itself.
-boost::json::array backups(const boost::json::value& answer) {
-  const auto* given = answer.as_object().if_contains("backups");
+boost::json::array named_rows(const boost::json::value& answer, std::string_view name, std::string_view field, boost::json::kind kind) {
+  const auto* given = answer.as_object().if_contains(name);
   boost::json::array list;
   if (given == nullptr || !given->is_array()) return list;
   for (const auto& one : given->get_array()) {
     const auto* its = one.if_object();
-    if (its == nullptr || !its->contains("name") || !its->contains("running")) continue;
-    if (its->at("name").is_string() && its->at("running").is_array()) list.push_back(one);
+    if (its == nullptr || !its->contains("name") || !its->contains(field)) continue;
+    if (its->at("name").is_string() && its->at(field).kind() == kind) list.push_back(one);
   }
   return list;
 }
@@ -346,6 +347,33 @@ void Service::record_blind_host(std::string_view title, const std::string& certn
   process->view.ages.clear();
 }
 
+std::optional<Error> Service::record_replica(const std::string& title, const std::string& certname, std::string_view body, Instant now) {
+  const auto json = protocol::read_body(body);
+  if (!json) return json.error();
+  protocol::Fields fields(*json, "");
+  const std::string token = fields.optional_text("admission", protocol::kMaxAdmissionBytes);
+  const auto* status = fields.object("status", false);
+  check_plain("status", status, fields);
+  if (status != nullptr) {
+    check_nested("status", *status, kMaxDetailBytes, kMaxDetailDepth, fields);
+    if (const auto value = values::from_json(*status); !value) fields.fail("status", value.error().message);
+  }
+  if (fields.error()) return *fields.error();
+  if (const auto* admissions = state_->options.admissions) {
+    const auto admission = admissions->verify(token);
+    if (!admission) return admission.error();
+    if (admission->certname != certname || admission->cluster != title + "/replicas") {
+      return Error{"admission_refused", "the admission is not that of " + certname + " as a replica of this cluster"};
+    }
+  }
+  Process* process = state_->served(title);
+  if (process == nullptr) return Error{"unknown_cluster", "there is no cluster '" + title + "' here"};
+  if (status == nullptr) process->replicas.erase(certname);
+  else process->replicas[certname] = {*status, now};
+  process->view.ages.clear();
+  return std::nullopt;
+}
+
 std::optional<boost::json::value> Service::call(const Watched& watched, bool over) const {
   const auto found = state_->conversations.find(watched.key);
   const CallForRun call = found == state_->conversations.end() ? CallForRun{} : found->second.call;
@@ -371,11 +399,18 @@ values::Value Service::State::contacts(const Process& process, Instant now, std:
   for (const auto& [certname, reported] : process.blind_hosts) {
     if (now <= reported + report_age) blind.emplace_back(certname);
   }
+  boost::json::array replicas;
+  for (const auto& [certname, report] : process.replicas) {
+    auto& one = replicas.emplace_back(report.status).as_object();
+    one["name"] = certname;
+    one["recent"] = now <= report.heard + kReplicaSilence;
+  }
   boost::json::array heard;
   for (const auto* conversation : present_members(process)) {
     heard.push_back(process_value(conversation->row().key));
     heard.push_back(Hearing(*conversation, now, report_age).about());
     if (!blind.empty()) heard.back().as_object()["blind_hosts"] = blind;
+    if (!replicas.empty()) heard.back().as_object()["replicas"] = replicas;
   }
   const auto all = values::from_json(boost::json::object{{"__ptype", "Hash"}, {"__pvalue", std::move(heard)}}, process.program.get());
   PLAN_ASSERT(all.ok());
@@ -524,7 +559,9 @@ boost::json::value Service::overview(std::string_view title, Instant now, std::c
       {"cluster", process->declaration.title}, {"plan", process->declaration.plan}, {"revision", std::max(process->revision, process->shown)},
       {"health", health}, {"state", engine.state_name()}, {"size", answer.at("size")},
       {"problems", std::move(troubles)}, {"waits", of_all}, {"members", std::move(members)}, {"decisions", answer.at("decisions")},
-      {"notices", std::move(all_notices)}, {"accepted", notices(answer, "accepted", now)}, {"backups", backups(answer)},
+      {"notices", std::move(all_notices)}, {"accepted", notices(answer, "accepted", now)},
+      {"backups", named_rows(answer, "backups", "running", boost::json::kind::array)},
+      {"replicas", named_rows(answer, "replicas", "ready", boost::json::kind::bool_)},
       {"paused", paused != nullptr && *paused == true},
       {"bootstrapped", bootstrapped != nullptr && *bootstrapped == true}};
   classify_entries(shown.as_object(), answer.as_object());

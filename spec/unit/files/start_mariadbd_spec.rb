@@ -359,6 +359,26 @@ RSpec.describe 'start-mariadbd' do
     end
   end
 
+  describe 'when the fence allows only a join' do
+    before do
+      File.write(path('run/join-only'), 'start-1')
+      File.write(path('gvwstate.dat'), "bootstrap: 0\nmember: a 0\n")
+    end
+
+    it 'does not let Galera restore the last component in that start' do
+      views = %w[start-2 start-1].map do |id|
+        expect(start(env: { 'INVOCATION_ID' => id }).first).to include('--wsrep_start_position=U:7')
+        File.exist?(path('gvwstate.dat'))
+      end
+      expect(views).to eq([true, false])
+    end
+
+    it 'does not start with a grant that came meanwhile' do
+      token('boot-1', 'c.0.1')
+      expect(start(env: { 'INVOCATION_ID' => 'start-1' }).first(2)).to match(['', /may only join/])
+    end
+  end
+
   describe "with Galera's bootstrap flag in the last component" do
     let(:view) { "view_id: 3 a 5\nbootstrap: 1\nmember: a 0\n" }
 

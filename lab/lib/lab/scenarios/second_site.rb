@@ -1,5 +1,7 @@
 # frozen_string_literal: true
 
+require_relative '../broken_share'
+
 # docs/second-site.md, with two machines at each site.
 
 module Lab
@@ -21,6 +23,7 @@ module Lab
 
         Guide.commands(block_given? ? yield(step.text) : step.text).each do |command|
           await_archiving(command.line.split.last) if command.line.start_with?('puppet galera backup')
+          await_status(/\A(?!.*was promoted)/m) if command.line.start_with?('puppet galera start')
           command.where == 'db*' ? expect_ok(run_on(site)) : type(command)
         end
       end
@@ -60,10 +63,19 @@ module Lab
       end
     end
 
+    # Until the orchestrator knows that, too
+    def await_ready_replica(machine)
+      await_replica(machine)
+      Shell.wait_until("#{machine.name} to be ready", seconds: SITE_SECONDS, every: 1) do
+        metrics = server.machine.run('curl', '--silent', "#{ToldStatus::LOOPBACK}/metrics")
+        metrics.match?(/_replica_ready\{.*"#{machine.certname}"\} 1$/)
+      end
+    end
+
     # The application moves with the site.
     def move_site(workload, replica, &commands)
       workload.keep do
-        await_replica(replica)
+        await_ready_replica(replica)
         follow_site('Move to the second site', &commands)
         note format('from the last write to the promoted server: %.0f s', Shell.now - workload.history.acknowledged_at)
       end
@@ -78,7 +90,7 @@ module Lab
 
     def await_fences(machines)
       Shell.wait_until('the members to read the repository', seconds: SITE_SECONDS, every: 1) do
-        machines.all? { |machine| machine.try('test', '-e', "/var/lib/galera-archive/#{BACKUP}/fence/always").ok? }
+        machines.all? { |machine| machine.try('test', '-e', "/var/lib/galera-archive/#{BACKUP}/fence/armed").ok? }
       end
     end
 
@@ -146,9 +158,21 @@ Lab::Scenario.define 'site-restored', 'the cluster is restored: the replica foll
   end
 end
 
-Lab::Scenario.define 'site-move-undone', 'a demotion is taken back, and then a promotion' do
+Lab::Scenario.define 'site-move-undone', 'a start by the override; a demotion is taken back, and then a promotion' do
   with_two_sites do |first, workload|
-    workload.keep { await_replica(member(4)) }
+    workload.keep { await_ready_replica(member(4)) }
+    member(4).run('systemctl', 'stop', 'galera-replica')
+    Lab::BrokenShare.unmounted(first) do
+      cut(*first)
+      boot(*first)
+      override = await_status(/waits with its start.*\n.*'touch /)[/'(touch .*?)'/, 1]
+      first.each { |machine| machine.run('sh', '-c', override) }
+      await_status(/\A\S+ healthy/, /the replica db4\S* no longer reports/)
+    end
+    expect planned('demote', '--yes', exit_code: 1).include?('no replica is ready'), 'a dead replica was not named'
+    member(4).run('systemctl', 'start', 'galera-replica')
+    await_ready_replica(member(4))
+    await_status(/\A(?!.*cannot archive)/m)
     planned('demote', '--yes')
     await_status(/the cluster was demoted/)
     planned('start')
@@ -156,10 +180,8 @@ Lab::Scenario.define 'site-move-undone', 'a demotion is taken back, and then a p
 
     follow_site('After the loss of the first site')
     await_status(/down.*\n *this site refuses writes/)
-    member(4).shut_down
-    first.first.run('rm', '-r', "#{Lab::Settings::REPOSITORY}/#{Lab::Settings::CLUSTER}/sites")
-    await_status(/\A(?!.*was promoted)/m)
-    planned('start')
+    follow_site('Take a move back')
     continue_on(workload, first)
+    await_replica(member(4))
   end
 end

@@ -14,6 +14,7 @@ Puppet::Type.type(:galera_backup).provide(:files) do
 
   def create
     declaration.write(values)
+    brief_replica
   end
 
   def destroy
@@ -21,6 +22,7 @@ Puppet::Type.type(:galera_backup).provide(:files) do
   end
 
   def settings
+    brief_replica unless resource.noop?
     declaration.current?(values) ? :current : :outdated
   end
 
@@ -37,12 +39,28 @@ Puppet::Type.type(:galera_backup).provide(:files) do
   def values
     check_alone
     secrets = resource.class.secrets.to_h { |name| [name.to_s, plain(resource[name])] }
-    resource[:settings].merge(secrets, 'agent_statedir' => Puppet[:statedir])
+    resource[:settings].merge(secrets, replica_settings, 'agent_statedir' => Puppet[:statedir])
+  end
+
+  def replica_settings
+    own = resource[:settings]['replica'] or return {}
+    options = PuppetX::Plan::DeferredValues.resolve(resource[:override_options]) || {}
+    secret = plain(options) != options || resource.parameter(:override_options)&.sensitive
+    { 'replica' => own.merge('options' => plain(options), 'secret_options' => secret == true) }
+  end
+
+  def brief_replica
+    return unless resource[:admission]
+
+    require_relative '../../../puppet_x/galera/replica/reporter'
+    PuppetX::Galera::Replica::Reporter.brief(resource[:admission], resource[:settings].dig('replica', 'orchestrators'))
   end
 
   def plain(secret)
     value = PuppetX::Plan::DeferredValues.resolve(secret)
     value = value.unwrap while value.respond_to?(:unwrap)
+    return value.map { |inner| plain(inner) } if value.is_a?(Array)
+
     value.is_a?(Hash) ? value.transform_values { |inner| plain(inner) } : value
   end
 

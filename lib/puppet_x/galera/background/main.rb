@@ -7,8 +7,9 @@ works = {
   'backup' => %w[../backup/scheduled_run Backup::ScheduledRun],
   'archive' => %w[../backup/archiver Backup::Archiver],
   'rehearsal' => %w[../backup/rehearsal_run Backup::RehearsalRun],
-  'fence' => %w[../backup/sites/guard Backup::Sites::Guard],
+  'fence' => %w[../backup/sites/start_check Backup::Sites::StartCheck],
   'replica' => %w[../replica/service Replica::Service],
+  'sign-off' => %w[../replica/reporter Replica::Reporter],
   'job' => %w[job Background::Job]
 }
 work, *arguments = ARGV

@@ -72,9 +72,8 @@ module PuppetX
             Thread.current.abort_on_exception = true
             loop do
               @report.attempt(:fence) { guard.watch { @source.server.status.state_uuid } } if @spool.read('uploaded')
-              site = guard.site
-              @report.update('site' => site)
-              ROUND_SECONDS.times { Kernel.sleep(1) if guard.site == site }
+              @report.update(fields = guard.fields)
+              ROUND_SECONDS.times { Kernel.sleep(1) if guard.fields == fields }
             end
           end
         end
@@ -107,8 +106,12 @@ module PuppetX
           more = !@paused && collecting { collect(state) }
           reached = state && @collector&.reached?(state)
           @uploads.request(Logs::Uploader::Round.new(state, (time if reached), @collector&.seqno, flushed(state, more)))
-          @next_round = Command.monotonic + (reached && state.synced ? ROUND_SECONDS : SHORT_ROUND_SECONDS)
+          @next_round = Command.monotonic + pause_after((state if reached))
           more
+        end
+
+        def pause_after(state)
+          state&.synced ? state.turn.wait(ROUND_SECONDS) : SHORT_ROUND_SECONDS
         end
 
         # Whatever has used a seqno since the last transaction, be it DDL or a member that has joined, is followed by a

@@ -9,6 +9,7 @@ require_relative '../mariadb/server'
 require_relative '../system/account'
 require_relative '../system/account_files'
 require_relative '../system/bytes'
+require_relative 'client_settings'
 require_relative 'copy_monitor'
 require_relative 'copy_progress'
 require_relative 'encryption_keys'
@@ -70,7 +71,11 @@ module PuppetX
             'started_by' => status.started_by, 'settings' => Manifest::SETTINGS.zip(values.split).to_h,
             'plugins' => plugins, 'unreplicated' => UnreplicatedTables.of(@server, timeout: query_timeout),
             'encryption_keys' => encryption_keys, 'system_zone' => system_zone.to_h,
-            'replay_settings' => ReplaySettings.parse(@server.execute("#{ReplaySettings::QUERY};\n")) }
+            'replay_settings' => values_of(ReplaySettings), 'client_settings' => values_of(ClientSettings) }
+        end
+
+        def values_of(settings)
+          ReplaySettings.parse(@server.execute("#{settings::QUERY};\n"))
         end
 
         def system_zone

@@ -13,6 +13,8 @@ module PuppetX
       class Folder < Storage
         # These change a folder's ctime with its entries. FUSE and SMB mounts may not.
         DATED = %w[btrfs ext2 ext3 ext4 nfs nfs4 overlay tmpfs xfs zfs].freeze
+        # On these, a write ends the cached listing of its folder.
+        COHERENT = [*DATED, 'ceph', 'gfs2', 'ocfs2'].freeze
         # Two changes in quick succession can have the same time.
         SETTLED_SECONDS = 10
 
@@ -58,7 +60,15 @@ module PuppetX
           Disk.check(location.path) if beside?(datadir)
         end
 
+        def incoherence
+          type = (find('', '-maxdepth', '1', '-printf', '%F\0').to_a - COHERENT).first or return
+          Error.new("the repository #{location} is on #{type}, whose cache can hide a promotion from the first site",
+                    'use NFS, or give the storage as s3:// or sftp://')
+        end
+
         def notice(datadir)
+          cache = incoherence if @config.replicas?
+          return { 'code' => 'repository_caches', 'text' => cache.text, 'next' => cache.advice } if cache
           return unless beside?(datadir)
 
           { 'code' => 'repository_beside_data', 'next' => 'use a shared mount, S3 or SFTP',

@@ -76,6 +76,11 @@ module PuppetX
           ReplaySettings.new(@fields['replay_settings'])
         end
 
+        # See ClientSettings.
+        def client_settings
+          @fields.fetch('client_settings', {})
+        end
+
         # nil if release 0.5.0 or older has made it.
         def system_zone
           SystemZone.new(@fields['system_zone']) if @fields['system_zone']

@@ -155,6 +155,9 @@ module PuppetX
         # What an operator should know about this place, or nil.
         def notice(_datadir); end
 
+        # An Error if this machine may not see at once what another one has written, or nil.
+        def incoherence; end
+
         def error(action, output)
           @rclone.error(action, output)
         end

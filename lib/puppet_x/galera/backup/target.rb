@@ -75,6 +75,9 @@ module PuppetX
           @log_bytes ||= legs.sum { |leg| leg.segment.bytes }
         end
 
+        # Raises if this machine must not apply the Logs::Binlog::Group.
+        def check(_group); end
+
         private
 
         def position

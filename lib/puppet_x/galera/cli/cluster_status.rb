@@ -7,6 +7,7 @@ require_relative '../../plan/written_down'
 require_relative 'backup_status'
 require_relative 'health'
 require_relative 'local_status'
+require_relative 'replica_status'
 require_relative 'terminal_status'
 require_relative 'told_cluster'
 
@@ -173,8 +174,15 @@ module PuppetX
         view = Cli::TerminalStatus.new(cluster) if terminal
         body = view ? view.entries + view.members : reasons_of(cluster) + Plan::Table.lines(rows_of(cluster['members']))
         body += writer_lines(cluster['members']) + cluster['backups'].flat_map { |one| BackupStatus.lines(one) }
+        body += reserve_lines(cluster)
         [headline(cluster, count, view&.severity), *body.map { |line| "  #{line}" }]
           .map { |line| Plan::Table.printable(line) }
+      end
+
+      def reserve_lines(cluster)
+        standbys = cluster['standbys']&.then { |names| names.empty? ? 'none' : names.join(', ') }
+        [*cluster['replicas']&.map { |row| Cli::ReplicaStatus.line(row) },
+         *("standby orchestrator: #{standbys}" if standbys)]
       end
 
       def writer_lines(members)

@@ -4,6 +4,7 @@ require_relative '../../plan/operator'
 require_relative '../system/duration'
 require_relative 'cluster_job'
 require_relative 'planned_work'
+require_relative 'replica_status'
 
 module PuppetX
   module Galera
@@ -13,10 +14,12 @@ module PuppetX
       class DemoteCommand
         EFFECT = "each member uploads its last position; 'puppet galera promote' on a replica then loses nothing"
         DONE = "each member has uploaded its last position; now run 'puppet galera promote' on a replica"
+        UNKNOWN = "WARNING: no replica reports to the orchestrator; 'puppet galera replica' shows whether one is ready"
 
         def initialize(cluster, options)
           api = Plan::Operator.at(options[:orchestrator], reason: options[:reason])
           @apply = options[:yes] == true
+          @force = options[:force] == true
           @patience = Duration.seconds('--timeout', options[:timeout] || '30m')
           raise ArgumentError, '--timeout must not be 0' if @patience.zero?
 
@@ -25,19 +28,31 @@ module PuppetX
         end
 
         def call
-          @job.submit(apply: @apply)
+          @job.submit(apply: false)
+          takers = check_replicas(@job.overview['replicas'].to_a)
+          @job.submit if @apply
           raise Puppet::Error, 'Not all members were ready in time, so the cluster was not stopped' if @apply && !ready?
 
           result = @work.stop
-          return result.merge('said' => [*result['said'], EFFECT]) unless @apply
+          return result.merge('said' => [*result['said'], EFFECT, takers]) unless @apply
 
           finished = all? { |status| status['state'] == 'done' }
           status = ClusterStatus.of_overviews([@job.overview]) unless finished
-          said = [*result['said'], finished ? DONE : EFFECT]
+          said = [*result['said'], finished ? DONE : EFFECT, takers]
           result.merge('said' => said, 'waits_for' => [], 'finished' => finished, 'status' => status)
         end
 
         private
+
+        # Returns a sentence. A replica need not report to the orchestrator at all.
+        def check_replicas(rows)
+          ready = rows.select { |row| row['ready'] }.map { |row| row['name'] }
+          return "#{ready.join(' or ')} can take over" if ready.any?
+          return UNKNOWN if rows.empty?
+
+          text = "no replica is ready to take over (#{rows.map { |row| ReplicaStatus.line(row) }.join('; ')})"
+          @force ? "WARNING: #{text}" : raise(Puppet::Error, "#{text}; repair that, or add --force")
+        end
 
         def ready?
           all? { |status| status['ready'] }

@@ -2,16 +2,20 @@
 
 require_relative '../../plan/noop_actions'
 require_relative '../backup/logs/request'
+require_relative '../replica/acceptance'
+require_relative '../replica/drill'
+require_relative '../replica/former_member'
 require_relative '../replica/promotion'
 require_relative '../replica/status'
 require_relative '../replica/swap'
+require_relative 'undo_promotion'
 
 module PuppetX
   module Galera
     module Cli
       # Reads the command lines of `puppet galera replica` and `promote`, and runs the command.
       class ReplicaCommands
-        VERBS = %w[status pause resume advance seed check].freeze
+        VERBS = %w[status pause resume advance seed check accept drill end-drill].freeze
 
         def self.text(result)
           lines = result['said'] || status_lines(result)
@@ -41,12 +45,14 @@ module PuppetX
             raise ArgumentError, "'advance' needs --until or --until-seqno, and the others take neither"
           end
           return Replica::Status.new(host).to_h if verb == 'status'
-          raise AdvisedError, 'this server was promoted, and no longer follows' if host['promotion']
 
-          send(verb)
+          check_allowed(verb)
+          send(verb.tr('-', '_'))
         end
 
         def promote
+          return undo if @options[:undo]
+
           force = @options[:force] == true
           return preview(*Replica::Promotion.new(host, force: force).preview) unless @options[:yes]
 
@@ -57,6 +63,33 @@ module PuppetX
 
         def host
           @host ||= Replica::Host.load
+        end
+
+        def check_allowed(verb)
+          raise AdvisedError, 'this server was promoted, and no longer follows' if host.promoted?
+          return if %w[check end-drill].include?(verb)
+          raise AdvisedError.new('a drill is under way', Replica::Status::END_DRILL) if host.drill?
+          return unless %w[accept advance drill].include?(verb) && (host['closed'] || !host['state_uuid'])
+
+          raise AdvisedError.new('the replica has no data yet', 'wait for its seed')
+        end
+
+        def undo
+          said = UndoPromotion.new(@options).call(apply: @options[:yes] == true)
+          @options[:yes] ? done(said) : preview(*said)
+        end
+
+        def drill
+          @options[:yes] ? change { Replica::Drill.new(host).start } : preview(*Replica::Drill.new(host).preview_start)
+        end
+
+        def end_drill
+          @options[:yes] ? change { Replica::Drill.new(host).finish } : preview(*Replica::Drill.new(host).preview_end)
+        end
+
+        def accept
+          acceptance = Replica::Acceptance.new(host)
+          @options[:yes] ? change { acceptance.call } : preview(*acceptance.preview)
         end
 
         # It needs no confirmation, because it is a race against the delay.
@@ -76,16 +109,25 @@ module PuppetX
 
         def seed
           backup = host.due ? 'the newest backup that is as old as its delay' : 'the newest backup'
-          ask_service("the replica restores #{backup}, and restarts with it; the old data is kept unless " \
-                      'the new has all its transactions', { 'seed_wanted' => true, 'paused' => nil })
+          former = Replica::FormerMember.new(host).tap(&:check_stopped)
+          effect = "#{"a member's services, settings and state are removed from this node; " if former.present?}" \
+                   "the replica restores #{backup}, and restarts with it; the old data is kept unless the new has " \
+                   'all its transactions'
+          ask_service(effect, { 'seed_wanted' => true, 'paused' => nil }) { former.remove }
         end
 
         def check
-          records = Backup::Sites::Records.new(host.repository)
+          records = host.records
           return preview("a file is written to #{records.place}", to_do_it: 'leave out --noop') if @options[:noop]
 
-          records.check_writable
-          { 'done' => true, 'said' => ["a promotion can write to #{records.place}"], 'to_do_it' => nil }
+          Backup::Sites::Deadline.new.call { records.tap(&:check_coherent).check_writable }
+          done(["a promotion can write to #{records.place}", *differences.map { |text| "WARNING: #{text}" }])
+        end
+
+        def differences
+          theirs = host.repository.inventory.usable.last&.release
+          text = "the newest backup is of MariaDB #{theirs}, and this replica has #{feed.release}, so it cannot seed"
+          [*(text if theirs && theirs != feed.release), *host.activity.read['differences']]
         end
 
         def ask_service(effect, fields)
@@ -93,6 +135,7 @@ module PuppetX
 
           change do
             host.state.update(fields)
+            yield if block_given?
             [effect]
           end
         end
@@ -147,10 +190,15 @@ module PuppetX
           { 'done' => false, 'said' => said, 'to_do_it' => to_do_it }
         end
 
+        def done(said)
+          { 'done' => true, 'said' => said, 'to_do_it' => nil }
+        end
+
         def change
           Replica::Lock.take do
             Replica::Swap.new(host).finish
-            { 'done' => true, 'said' => yield, 'to_do_it' => nil }
+            Replica::Closing.new(host).finish
+            done(yield)
           end
         end
       end

@@ -175,7 +175,7 @@ module PuppetX
         found = RECOVERED.match(result.err) || RECOVERED.match(result.out)
         if result.ok? && found
           yield found[:whole] if block_given?
-          return recovered_position(found[:uuid], found[:seqno])
+          return parse_position(found[:whole])
         end
 
         @recovery_error = first_errors(result)
@@ -183,6 +183,12 @@ module PuppetX
         nil
       ensure
         FileUtils.rm_f(File.join(path, RECOVERY_SOCKET))
+      end
+
+      # +text+: UUID:SEQNO, which a GTID may follow.
+      def parse_position(text)
+        uuid, seqno = text.split(/[:,]/)
+        position(uuid, seqno).tap { |found| found.zero_seqno = seqno.to_i if uuid == NULL_UUID && seqno.to_i >= 0 }
       end
 
       # A snapshot's trace in the data directory itself: it goes when the directory is recreated.
@@ -249,10 +255,6 @@ module PuppetX
 
       def create_grastate(uuid, seqno, owner)
         Durable.write(File.join(path, GRASTATE), format(NEW_GRASTATE, uuid, seqno), mode: 0o660, owner: owner)
-      end
-
-      def recovered_position(uuid, seqno)
-        position(uuid, seqno).tap { |found| found.zero_seqno = seqno.to_i if uuid == NULL_UUID && seqno.to_i >= 0 }
       end
 
       def position(uuid, seqno)

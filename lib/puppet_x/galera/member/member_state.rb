@@ -149,6 +149,14 @@ module PuppetX
         Durable.write(File.join(@run_path, 'position'), "#{position}\n#{log.out}")
       end
 
+      # What #leave_position has left, if it still holds
+      def known_position(datadir)
+        position, log = File.read(File.join(@run_path, 'position')).split("\n", 2)
+        position if log == Command.run(*LOG_AS_IT_IS, File.join(datadir, 'ib_logfile0')).out
+      rescue Errno::ENOENT
+        nil
+      end
+
       def snapshot
         read_json('snapshot')
       end

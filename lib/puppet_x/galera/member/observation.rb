@@ -139,6 +139,9 @@ module PuppetX
       def recover
         @state.await_recovery
         CoordinatorLog.remove_unused(@datadir.path, @server.coordinator_log)
+        known = @state.known_position(@datadir.path) unless @server.configured('innodb_log_group_home_dir')
+        return @datadir.parse_position(known) if known
+
         pool = RecoveryPool.options(@server.options)
         runner = @state.recovery(@server.command.recovery_wrapper)
         @datadir.recover_position(@server.command, runner: runner, options: pool) do |found|

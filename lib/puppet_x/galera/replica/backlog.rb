@@ -26,12 +26,18 @@ module PuppetX
           place(goal.route.reach, end_time(goal)) if goal && goal.route.reach > @host['position'].first
         end
 
+        # Whether the first site has written lately
+        def alive?
+          goal = @feed.own_goal
+          goal ? age(end_time(goal)) <= ALIVE_SECONDS : false
+        end
+
         def alive_warning
           goal = @feed.own_goal
-          return unless goal && age(end_time(goal)) <= ALIVE_SECONDS
+          return unless goal && alive?
 
           "WARNING: the first site wrote #{age(end_time(goal))} s ago. If it still runs, 'puppet galera demote' " \
-            'there allows a promotion that loses nothing'
+            "there allows a promotion that loses nothing. To practise, use 'puppet galera replica drill'"
         end
 
         # About the DDL up to the Position +to+, or all of it: it may be the mistake that a delay has held back.

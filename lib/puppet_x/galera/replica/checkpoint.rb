@@ -38,9 +38,19 @@ module PuppetX
         private
 
         def find_doubts
-          @host.doubt(Host::INTERRUPTED, keep: false) if @host.interrupted?
-          write = @local_writes.find
-          @host.doubt("it was changed locally, by #{write}", keep: true) if write
+          judge_interruption if @host.interrupted?
+          write = @local_writes.rows
+          @host.doubt("it was changed locally, by #{write}", keep: true, follows: true) if write
+          @host.activity.update('local_change' => @local_writes.definition)
+        end
+
+        # Unless the machine has restarted, the position shows whether such a statement was under way.
+        def judge_interruption
+          risky = @host.activity.read['risky']
+          bookmark = @database.session { |session| Bookmark.read(session) } if risky
+          return @host.doubt(Host::INTERRUPTED, keep: false) if !bookmark || risky.include?(bookmark.position.to_a)
+
+          @host.state.update('exposed' => @database.start_id)
         end
 
         def settle(session)
@@ -85,6 +95,7 @@ module PuppetX
           session.query('FLUSH LOCAL ENGINE LOGS')
           Disk.sync(@database.datadir)
           @host.state.update('exposed' => nil)
+          @host.activity.update('risky' => nil)
         end
       end
     end

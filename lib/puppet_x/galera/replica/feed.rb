@@ -1,7 +1,9 @@
 # frozen_string_literal: true
 
 require_relative '../backup/archive'
+require_relative '../mariadb/installed_version'
 require_relative 'host'
+require_relative 'statement'
 
 module PuppetX
   module Galera
@@ -18,8 +20,9 @@ module PuppetX
           @host = host
           @repository = host.repository
           @archive = Backup::Archive.new(repository, cache)
-          @past_local_ddl = host.setting('skip_local_ddl')
+          @past_local_ddl = host.setting('skip_local_ddl') || ->(seqno, text) { passes?(seqno, text) }
           @goals = {}
+          @releases = {}
           @listed = 0.0
         end
 
@@ -68,7 +71,18 @@ module PuppetX
           seqno > goal.route.origin.seqno ? Backup::Logs::Position.new(seqno, 0) : goal.route.origin
         end
 
+        # Of the installed server
+        def release
+          start_id = @host.database.start_id
+          @releases[start_id] ||= Release.parse(InstalledVersion.ask(@host.database.server.command.program))
+        end
+
         private
+
+        # DDL that a member has not replicated
+        def passes?(seqno, text)
+          Statement.keeps_rows?(text) || seqno <= (@host['accepted_ddl'] || -1)
+        end
 
         def refresh_backups
           @inventory = nil unless @inventory&.current?

@@ -28,7 +28,7 @@ module PuppetX
         # One step towards the Position that the block returns for the Logs::Goal. Returns whether more is to be done.
         def step
           from = @checkpoint.call
-          return false if @host['doubt'] || !from
+          return false if @host.halted? || !from
 
           @feed.refresh
           goal = proved(from.position) or return false
@@ -37,7 +37,7 @@ module PuppetX
           to = within_step(goal.route, from.position, wanted)
           to > from.position ? apply(Step.new(@feed, goal, from, to)) : complete(goal, from.position)
           note_obstacle(goal)
-          to < wanted && !@host['doubt']
+          to < wanted && !@host.halted?
         end
 
         private
@@ -92,20 +92,24 @@ module PuppetX
           @host.activity.update('logs_waiting' => true)
           Disk.check(@database.datadir)
           time = step.time
-          notes = @host['notes'].merge(step.backup.id => step.notes).reject { |_, list| list.empty? }
           @host.state.update('horizon' => time, 'checked' => @host['checked'].last(1) | step.checked,
-                             'notes' => notes.to_a.last(NOTED_BACKUPS).to_h)
+                             'notes' => notes(step))
           @database.session do |session|
             @checkpoint.before_replay(session)
             with_plugins(step, session) { Replay.new(step, @host, session).call(session, @database.pid(session)) }
             @checkpoint.after_replay(session)
           end
-          @host.state.update('time' => time)
+          @host.state.update('time' => time, 'notes' => notes(step))
         rescue Backup::Logs::LegReader::Forked
           @host.doubt('the archive now has another transaction at its position', keep: true)
         rescue Backup::Logs::Replay::Failed => e
           @host.doubt(e.text, keep: false)
           @checkpoint.call
+        end
+
+        def notes(step)
+          all = @host['notes'].merge(step.backup.id => step.notes(@host['on_empty'].to_a))
+          all.reject { |_, list| list.empty? }.to_a.last(NOTED_BACKUPS).to_h
         end
 
         # MariaDB does not log INSTALL and UNINSTALL.

@@ -10,7 +10,7 @@ module PuppetX
       # Answers health checks and Prometheus over HTTP. Anybody may ask, so it shows only codes and numbers.
       class HealthPort
         CHECKS = { '/' => 'serves', '/fresh' => 'fresh' }.freeze
-        THREADS = 4
+        MOST_CLIENTS = 256
         REQUEST_SECONDS = 2
         LONGEST_REQUEST = 8192
         STATUS_SECONDS = 1
@@ -26,8 +26,11 @@ module PuppetX
         # The replica follows even if its port is taken.
         def serve
           sockets = Socket.tcp_server_sockets(@host.config.replica['health_address'], @host.setting('health_port'))
-          threads = Array.new(THREADS) { Thread.new { Socket.accept_loop(*sockets) { |client, _| answer(client) } } }
-          threads.each(&:join)
+          threads = []
+          Socket.accept_loop(*sockets) do |client, _|
+            threads.shift.join if threads.keep_if(&:alive?).size >= MOST_CLIENTS
+            threads << Thread.new { answer(client) }
+          end
         rescue SystemCallError, SocketError => e
           Puppet.err("cannot open the health port: #{e.message}; change health_port or health_address")
           Kernel.sleep(RETRY_SECONDS)

@@ -2,6 +2,7 @@
 
 require_relative '../backup/config'
 require_relative '../backup/repository'
+require_relative '../backup/sites/records'
 require_relative '../member/status_file'
 require_relative 'database'
 
@@ -15,12 +16,17 @@ module PuppetX
       #   horizon           no applied transaction was logged after this time. Times are Unix milliseconds.
       #   checked           see Step#checked. Release 0.5.0 did not write it.
       #   exposed           the start of the server that is applying what a crash would leave half done
-      #   doubt             why the data must be replaced, and whether it is kept then
+      #   doubt             why the data must be replaced, whether it is kept then, and whether it follows until then
       #   notes             what the logs lack, by the backup after which they do
-      #   paused, seed_wanted, swap, claims, promotion
+      #   on_empty          see Backup::Logs::Omissions#notes
+      #   client_settings   those of the members, from the last backup that it has passed
+      #   accepted_...      see Acceptance
+      #   promotion         its server takes writes; with 'drill', the first site does not know
+      #   closed            it has taken writes, and is stopped until its next seed
+      #   paused, seed_wanted, swap, claims
       #
-      # +activity+ is in memory, so that it can report a full disk: progress, error, obstacle, and whether logs are
-      # waiting.
+      # +activity+ is in memory, so that it can report a full disk: progress, error, obstacle, whether logs are
+      # waiting, and what the last round has found.
       class Host
         # No galera::backup can have this title.
         CONFIG = '_replica'
@@ -29,11 +35,17 @@ module PuppetX
         # Exists until the repository has the record of the promotion. Puppet does not remove the service before that.
         UNANNOUNCED = File.join(DIRECTORY, 'unannounced')
         INTERRUPTED = 'the server ended while it applied DDL or other statements'
+        # The server's unit does not start while this exists.
+        BARRIER = File.join(DIRECTORY, 'swapping')
         # Another member's upload may close a gap.
         GAP_SECONDS = 120
 
+        def self.declared?
+          Backup::Config.names.include?(CONFIG)
+        end
+
         def self.load
-          return new(Backup::Config.load(CONFIG)) if Backup::Config.names.include?(CONFIG)
+          return new(Backup::Config.load(CONFIG)) if declared?
 
           raise AdvisedError.new('this node is no replica', 'run the command on the node with galera::replica')
         end
@@ -68,13 +80,31 @@ module PuppetX
           (Time.now.to_i - setting('delay')) * 1000 if setting('delay').positive?
         end
 
-        # +keep+: the data may have rows that exist nowhere else.
-        def doubt(text, keep:)
+        # +keep+: the data may have rows that exist nowhere else. +follows+: its position is still right.
+        def doubt(text, keep:, follows: false)
           known = self['doubt']
-          return if known && (known['keep'] || !keep)
+          terms = { 'keep' => keep || (known ? known['keep'] : false), 'follows' => follows && !halted? }
+          return if known && terms.all? { |name, value| known.fetch(name, false) == value }
 
           Puppet.warning("the replica needs a new seed: #{text}")
-          state.update('doubt' => { 'text' => text, 'keep' => keep })
+          state.update('doubt' => { 'text' => text }.merge(terms))
+        end
+
+        def halted?
+          doubt = self['doubt']
+          doubt ? !doubt['follows'] : false
+        end
+
+        def drill?
+          state.read.dig('promotion', 'drill') == true
+        end
+
+        def promoted?
+          !self['promotion'].nil? && !drill?
+        end
+
+        def records
+          Backup::Sites::Records.new(repository)
         end
 
         def note_promotion(fields)

@@ -2,6 +2,7 @@
 
 require_relative '../backup/replay_settings'
 require_relative '../backup/system_zone'
+require_relative 'client_settings'
 require_relative 'host'
 
 module PuppetX
@@ -10,6 +11,7 @@ module PuppetX
       # Gives the replica's server the time zone and the Backup::ReplaySettings of the member that made a backup.
       class MemberSettings
         def initialize(host)
+          @host = host
           @database = host.database
           @files = @database.option_files
         end
@@ -25,11 +27,17 @@ module PuppetX
           @database.session do |session|
             zone.check(session)
             backup.replay_settings.adopt(session)
+            compare(backup, session)
           end
           @adopted = [backup.id, @database.start_id]
         end
 
         private
+
+        def compare(backup, session)
+          @host.state.update('client_settings' => backup.client_settings)
+          @host.activity.update('differences' => ClientSettings.new(@host).differences(session))
+        end
 
         def started_like?(backup, zone)
           @database.session do |session|

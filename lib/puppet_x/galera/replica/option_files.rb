@@ -3,8 +3,10 @@
 require_relative '../backup/logs/applier'
 require_relative '../mariadb/private_server'
 require_relative '../system/durable'
+require_relative '../system/owned_file'
 require_relative '../tuning/capacity'
 require_relative '../tuning/chosen_sizes'
+require_relative '../tuning/server_default'
 
 module PuppetX
   module Galera
@@ -17,7 +19,7 @@ module PuppetX
         LOGIN_FILE = 'galera-replica.init'
         # Only local writes reach the binary log, see LocalWrites.
         FOLLOWING = %W[--read-only=ON --skip-slave-start --event-scheduler=OFF --wsrep-on=OFF
-                       --log-bin=#{LOCAL_LOG} --log-bin-index=#{LOCAL_LOG}.index --binlog-format=ROW --sync-binlog=1
+                       --log-bin=#{LOCAL_LOG} --log-bin-index=#{LOCAL_LOG}.index --binlog-format=ROW --sync_binlog=1
                        --encrypt-binlog=OFF --expire-logs-days=0 --log-bin-trust-function-creators=ON
                        --innodb-flush-log-at-trx-commit=2 --max-allowed-packet=1G
                        --plugin-load-add=metadata_lock_info].freeze
@@ -44,16 +46,12 @@ module PuppetX
           [@environment, @own].any? { |path| File.mtime(path).to_r > time }
         end
 
-        # +listen+: false while the server has other data than the cluster's.
-        def write_own(server, listen:)
-          sizes = Tuning::ChosenSizes.new(@directory, server)
-          sizes.choose(Tuning::Capacity.new(@config.service, server.datadir))
-          given = @config.replica.fetch('options').flat_map do |section, settings|
-            ["[#{section}]", *settings.map { |name, value| line(name, value) }]
-          end
-          chosen = sizes.for_option_file.map { |name, value| "loose_#{name} = #{value}" }
-          members = File.readlines(@members, chomp: true) if File.exist?(@members)
-          write(@own, [('bind_address = 0.0.0.0' if listen), *chosen, *members, *given].compact)
+        # +listen+: false while the server has other data than the cluster's. +inherited+: see ClientSettings.
+        def write_own(server, listen:, inherited: {})
+          members = File.exist?(@members) ? File.readlines(@members, chomp: true) : []
+          lines = [('bind_address = 0.0.0.0' if listen), *sizes(server), *members,
+                   *defaults(server).merge(inherited).map { |name, value| line(name, value) }, *given]
+          write(@own, lines.compact, secret: @config.replica['secret_options'] == true)
         end
 
         def write_following(datadir)
@@ -72,19 +70,39 @@ module PuppetX
 
         private
 
+        def sizes(server)
+          chosen = Tuning::ChosenSizes.new(@directory, server)
+          chosen.choose(Tuning::Capacity.new(@config.service, server.datadir))
+          chosen.for_option_file.map { |name, value| "loose_#{name} = #{value}" }
+        end
+
+        # As on a member. A server does not start without the file of its certificate.
+        def defaults(server)
+          unset = ServerDefault::ALL.reject { |name, _| ServerDefault.new(server, name).set_by_user? }
+          pem = @config.replica['client_certificate']
+          unset.transform_values(&:first).merge(pem && File.exist?(pem) ? { 'ssl_cert' => pem, 'ssl_key' => pem } : {})
+        end
+
+        def given
+          @config.replica.fetch('options').flat_map do |section, settings|
+            ["[#{section}]", *settings.flat_map { |name, values| Array(values).map { |value| line(name, value) } }]
+          end
+        end
+
         def line(name, value)
           value == true ? name : %(#{name} = "#{value.to_s.gsub(/["\\]/) { |sign| "\\#{sign}" }}")
         end
 
         # Returns whether it has changed.
-        def write(path, lines)
-          replace(path, [HEADER, '[mariadbd]', *lines, ''].join("\n"))
+        def write(path, lines, secret: false)
+          replace(path, [HEADER, '[mariadbd]', *lines, ''].join("\n"), secret: secret)
         end
 
-        def replace(path, text)
-          return false if File.exist?(path) && File.binread(path) == text.b
+        def replace(path, text, secret: false)
+          mode = secret ? 0o640 : 0o644
+          return false if File.exist?(path) && File.binread(path) == text.b && File.stat(path).mode & 0o777 == mode
 
-          Durable.write(path, text)
+          OwnedFile.new(path, 'root', mode, group: (@config.user if secret)).write(text)
           true
         end
       end

@@ -1,25 +1,25 @@
 # frozen_string_literal: true
 
 require 'securerandom'
-require 'timeout'
-require_relative '../backup/sites/records'
+require_relative '../backup/sites/deadline'
 require_relative '../backup/sites/takeover'
 require_relative 'backlog'
+require_relative 'closing'
 require_relative 'follower'
 require_relative 'opening'
 
 module PuppetX
   module Galera
     module Replica
-      # Ends following for good, and lets the replica take writes. It needs neither Puppet Server nor orchestrator, and
+      # Ends following, and lets the replica take writes. It needs neither Puppet Server nor orchestrator, and
       # with +force+ not even the repository.
       class Promotion
-        # For a repository that was lost with the first site
-        PATIENCE_SECONDS = 30
         UNFENCED = 'the first site stops and stays down if it has `fenced => true` and reaches the repository; ' \
                    'otherwise both sites can take writes'
         PAUSED = "after 'puppet galera replica resume' a promotion applies the whole archive, any mistake included; " \
                  '--force gives up all that the replica has not applied'
+        OPENED = 'WARNING: the server keeps its own writes, and applies nothing more. To lose less, end a drill with ' \
+                 "'puppet galera replica end-drill', and wait for the seed"
         NO_BACKUPS = 'it has no backups until it grows into a cluster (docs/second-site.md)'
 
         def initialize(host, force: false)
@@ -27,15 +27,15 @@ module PuppetX
           @force = force
           @feed = Feed.new(host)
           @backlog = Backlog.new(host, @feed)
-          @takeover = Backup::Sites::Takeover.new(Backup::Sites::Records.new(host.repository), host['state_uuid'])
+          @takeover = Backup::Sites::Takeover.new(host.records, host['state_uuid'])
         end
 
         # What it would do, as sentences. Raises if it would be refused.
         def preview
-          return ['this server was promoted already'] if @host['promotion']
+          return ['this server was promoted already'] if @host.promoted?
 
           check_data
-          effect = 'the server restarts, takes writes, and never follows again'
+          effect = 'the server restarts, takes writes, and no longer follows'
           return [*forced_preview, UNFENCED, *warnings, effect] if @force
 
           ["the replica applies all up to position #{@takeover.final_seqno}, at which the first site was demoted",
@@ -44,7 +44,7 @@ module PuppetX
 
         # Call it with the Lock. Returns what was done, as sentences.
         def call
-          said = @host['promotion'] ? preview : decide
+          said = @host.promoted? ? preview : decide
           said += tolerating('the old site is not fenced yet, and galera-replica keeps trying') { announce }
           Opening.new(@host).call unless @host['promotion']['open']
           [*said, *warnings, *@host['promotion']['notes'], "the server takes writes; it had reached #{own_end}",
@@ -53,6 +53,7 @@ module PuppetX
 
         # Finishes or takes back what an interrupted command has begun.
         def resume
+          Closing.new(@host).finish
           return withdraw unless @host['promotion']
 
           Opening.new(@host).call unless @host['promotion']['open']
@@ -63,14 +64,24 @@ module PuppetX
 
         def decide
           check_data
+          id = SecureRandom.hex(8)
+          said = opened? ? [OPENED] : last_round(id)
+          Durable.write(Host::UNANNOUNCED, '')
+          promotion = @host['promotion'].to_h.merge('id' => id, 'drill' => nil)
+          @host.state.update('promotion' => promotion, 'claims' => nil, 'closed' => nil)
+          @force ? [*said, "what the first site committed after #{own_end} is lost", UNFENCED] : said
+        end
+
+        def opened?
+          @host.drill? || @host['closed']
+        end
+
+        def last_round(id)
           @host.database.start
           Checkpoint.new(@host).call
-          id = SecureRandom.hex(8)
           said = @force ? catch_up_if_possible : claim(id)
           @host.database.session { |session| session.query('FLUSH LOCAL ENGINE LOGS') }
-          Durable.write(Host::UNANNOUNCED, '')
-          @host.note_promotion('id' => id)
-          @force ? [*said, "what the first site committed after #{own_end} is lost", UNFENCED] : said
+          said
         end
 
         # A delay is given up only after a demotion, and the old site can still start while the replica catches up.
@@ -83,13 +94,14 @@ module PuppetX
         end
 
         def withdraw
-          claims = @host['claims'] or return
-          @takeover.withdraw(claims)
+          return unless @host['claims']
+
+          promptly { @takeover.withdraw }
           @host.state.update('claims' => nil)
         end
 
         def announce
-          return unless File.exist?(Host::UNANNOUNCED)
+          return unless @host.promoted? && File.exist?(Host::UNANNOUNCED)
 
           promptly { @takeover.announce(@host['promotion']['id']) }
           Durable.unlink(Host::UNANNOUNCED)
@@ -98,6 +110,7 @@ module PuppetX
         def check_data
           raise AdvisedError.new('the replica has no data yet', 'wait for its seed') unless @host['state_uuid']
           return if @force
+          raise AdvisedError.new('a drill is under way', "run 'puppet galera replica end-drill'") if @host.drill?
           raise AdvisedError.new('the replica is paused', PAUSED) if @host['paused']
           return unless @host['doubt']
 
@@ -135,16 +148,18 @@ module PuppetX
 
         def forced_preview
           said = [loss_after(own_end)]
+          return [OPENED, *said] if opened?
+
           unread = tolerating('the rest of the archive cannot be applied') do
-            promptly { @host.repository.check_present }
-            said = [*fate_of_archive, *@backlog.alive_warning]
+            rivals = promptly { @host.records.promotions }.map { |one| "WARNING: #{one['host']} was promoted already" }
+            said = [*fate_of_archive, *@backlog.alive_warning, *rivals.uniq]
           end
           [*unread, "the replica is at #{own_end}", *said]
         end
 
         def fate_of_archive
           last = @backlog.archive_end or return [loss_after(own_end)]
-          state = @host['paused'] ? 'paused' : ('in doubt' if @host['doubt'])
+          state = @host['paused'] ? 'paused' : ('in doubt' if @host.halted?)
           return ["it is #{state}, so it ignores the archive, which reaches #{last}", loss_after(own_end)] if state
 
           ['it first applies the rest of the archive', *held_back, loss_after(last)]
@@ -165,13 +180,12 @@ module PuppetX
         def warnings
           doubt = @host['doubt']&.then { |found| "the data may be wrong: #{found['text']}" }
           obstacle = @host.lasting_obstacle&.then { |found| "a new seed may have later data: #{found['text']}" }
-          [*doubt, *obstacle, *@host['notes'].values.flatten.uniq].map { |text| "WARNING: #{text}" }
+          [*doubt, *obstacle, *@host['notes'].values.flatten.uniq, *@host.activity.read['differences']]
+            .map { |text| "WARNING: #{text}" }
         end
 
         def promptly(&block)
-          Timeout.timeout(PATIENCE_SECONDS, &block)
-        rescue Timeout::Error
-          raise AdvisedError, "the repository #{@host.repository.location} has not answered in #{PATIENCE_SECONDS} s"
+          Backup::Sites::Deadline.new.call(&block)
         end
 
         def tolerating(consequence)

@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative 'follower'
+require_relative 'former_member'
 require_relative 'promotion'
 require_relative 'seeding'
 
@@ -12,11 +13,13 @@ module PuppetX
         PAUSE_SECONDS = 5
         # A seed that fails late has loaded disk and network for a long time.
         LONGEST_PAUSE = 1800
+        SITES_SECONDS = 60
 
         def initialize(host)
           @host = host
           @feed = Feed.new(host)
           @seeding = Seeding.new(host, @feed)
+          @next_survey = 0.0
         end
 
         # Returns the seconds until the next one.
@@ -35,19 +38,41 @@ module PuppetX
 
         def work
           Promotion.new(@host).resume
-          return false if @host['promotion']
+          return stay_open if @host['promotion']
 
           check_no_member
           Swap.new(@host).finish
-          more = follow(@follower ||= configure)
-          return more if @host['paused'] || !@seeding.needed?
+          more = !@host['closed'] && follow(@follower ||= configure)
+          if @host['paused'] || !@seeding.needed?
+            survey_sites
+            return more
+          end
 
           @seeding.call
           true
         end
 
+        def stay_open
+          Opening.new(@host).configure unless @configured
+          @configured = true
+          false
+        end
+
+        # A promotion of this host was abandoned if the host follows again, and the first site still writes.
+        def survey_sites
+          return if Command.monotonic < @next_survey || @host['paused']
+
+          @next_survey = Command.monotonic + SITES_SECONDS
+          rival = @host.records.promotion&.fetch('host')
+          @host.activity.update('rival' => rival)
+          return unless rival == @host.config.member && Backlog.new(@host, @feed).alive?
+
+          Backup::Sites::Takeover.new(@host.records, nil).withdraw
+          @host.activity.update('rival' => nil)
+        end
+
         def follow(follower)
-          return false if !@host['state_uuid'] || @host['doubt'] || (@host['seed_wanted'] && !@host.database.answers?)
+          return false if !@host['state_uuid'] || @host.halted? || (@host['seed_wanted'] && !@host.database.answers?)
           return follower.step { |goal| @feed.end_of(goal, @host.due) } unless @host['paused']
 
           Checkpoint.new(@host).call
@@ -64,10 +89,10 @@ module PuppetX
         end
 
         def check_no_member
-          return unless File.exist?("/etc/systemd/system/#{@host.config.service}.service.d/50-galera.conf")
+          return unless FormerMember.new(@host).present?
 
           raise AdvisedError.new('this node is still set up as a member of a cluster',
-                                 "see 'Bring the old site back' in docs/second-site.md")
+                                 "'puppet galera replica seed --yes' removes that, and moves its data aside")
         end
 
         def report(error)

@@ -33,7 +33,7 @@ module PuppetX
           step = Step.new(@feed, goal, nil, @feed.end_of(goal, @host.due))
           fields = { 'state_uuid' => step.backup.state_uuid, 'seed' => step.backup.seqno, 'position' => step.to.to_a,
                      'time' => step.time, 'horizon' => step.time, 'notes' => { step.backup.id => step.notes },
-                     'checked' => step.checked }
+                     'checked' => step.checked, 'client_settings' => step.backup.client_settings }
           prepare(step)
           @database.option_files.write_members(step.backup)
           Swap.new(@host).call(fields, keep: keep?(step))

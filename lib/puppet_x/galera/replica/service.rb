@@ -2,6 +2,7 @@
 
 require_relative 'health_port'
 require_relative 'lock'
+require_relative 'reporter'
 require_relative 'rounds'
 
 module PuppetX
@@ -23,6 +24,7 @@ module PuppetX
           Thread.abort_on_exception = true
           Thread.new { HealthPort.new(@host).serve }
           Lock.hold('service') do
+            Thread.new { Reporter.new(@host).run }
             loop do
               worker = Lock.hold('wanted') { Thread.new { Lock.hold('work') { work } } }
               Kernel.sleep(POLL_SECONDS) until Lock.held?('wanted')

@@ -7,6 +7,9 @@ module PuppetX
     module Replica
       # The part of a proved route between two positions, in the form that a replay takes.
       class Step < Backup::Target
+        # In a format description event
+        VERSION_OFFSET = 21
+
         attr_reader :archive, :goal, :route, :to
 
         # +from+: a Bookmark, or nil for the backup.
@@ -17,6 +20,20 @@ module PuppetX
           @archive = feed.archive
           @goal = goal
           @to = to
+          @release = feed.release
+        end
+
+        # An older server would give new tables other collations.
+        def check(group)
+          return if group.description.equal?(@description)
+
+          theirs = Release.parse(group.description.byteslice(VERSION_OFFSET, 8))
+          own = @release
+          if theirs && own && theirs > own
+            raise AdvisedError.new("the next logs are from MariaDB #{theirs}, and this replica has #{own}",
+                                   "upgrade it to #{theirs}; it then continues where it is")
+          end
+          @description = group.description
         end
 
         # In Unix milliseconds
@@ -30,8 +47,8 @@ module PuppetX
         end
 
         # What the logs lack since the backup
-        def notes
-          Backup::Logs::Omissions.new(archive, goal, to, skips).notes
+        def notes(on_empty = [])
+          Backup::Logs::Omissions.new(archive, goal, to, skips).notes(on_empty)
         end
 
         private

@@ -10,9 +10,6 @@ module PuppetX
     module Replica
       # Replaces the replica's data by the prepared data. The next round finishes an interrupted swap.
       class Swap
-        # The server's unit does not start while this exists.
-        BARRIER = File.join(Host::DIRECTORY, 'swapping')
-
         def initialize(host)
           @host = host
           @database = host.database
@@ -31,10 +28,10 @@ module PuppetX
           move_out if journal['stage'] == 'prepared'
           move_in if journal['stage'] == 'emptied'
           @database.configure(following: true)
-          Durable.unlink(BARRIER)
+          Durable.unlink(Host::BARRIER)
           start
           old = journal['old']
-          @database.files.remove_directory(old) unless journal['keep'] || LocalWrites.new(@database.files, old).find
+          @database.files.remove_directory(old) unless journal['keep'] || LocalWrites.new(@database.files, old).rows
           conclude
         end
 
@@ -50,8 +47,8 @@ module PuppetX
         end
 
         def conclude
-          @host.activity.update('obstacle' => nil)
-          @host.state.write(journal['fields'])
+          @host.activity.update('obstacle' => nil, 'local_change' => nil)
+          @host.state.write(journal['fields'].merge(@host.state.read.slice('accepted_settings')))
         end
 
         def journal
@@ -59,7 +56,7 @@ module PuppetX
         end
 
         def move_out
-          Durable.write(BARRIER, '')
+          Durable.write(Host::BARRIER, '')
           @database.stop
           @database.workspace.create(journal['old'])
           Restore::DataMove.new(@database.files).call(from: @database.datadir, to: journal['old'])

@@ -96,7 +96,7 @@ module PuppetX
 
           # Of the Route's obstacle
           def cause
-            first, *more = history.local_ddl(route.origin.seqno..).map(&:last)
+            first, *more = history.local_ddl(route.reach..).map(&:last)
             ddl = "#{first}#{" and #{more.size} more ('puppet galera statements' lists them)" if more.any?}"
             format(OBSTACLES.fetch(route.obstacle), file: history.lost(route.reach).first, ddl: ddl)
           end

@@ -35,10 +35,12 @@ module PuppetX
             @starts.any? { |start, started| start < seqno && started > time }
           end
 
-          # [seqno, description] of each distinct DDL that was not replicated, after a transaction in this range
-          def local_ddl(seqnos)
+          # [seqno, description] of each distinct DDL that was not replicated, after a transaction in this range. It
+          # leaves out those for whose seqno and text +excused+ returns true.
+          def local_ddl(seqnos, excused = nil)
             all = segments.flat_map { |segment| segment.local_ddl.to_a.map { |entry| [*entry, segment.member] } }
-            all.select { |seqno, _| seqnos.cover?(seqno) }.sort.uniq { |_, text| text }
+            all.select { |seqno, text| seqnos.cover?(seqno) && !excused&.call(seqno, text) }
+               .sort.uniq { |_, text| text }
                .map { |seqno, text, member| [seqno, "#{member} did not replicate '#{text}'"] }
           end
 

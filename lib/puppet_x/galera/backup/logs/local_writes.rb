@@ -13,10 +13,19 @@ module PuppetX
           MAX_TABLES = 10
           MAX_DDL = 100
           SETTINGS = /\A\s*SET\s+STATEMENT\s.*?\sFOR\s/im.freeze
-          # These change no table. Galera does not replicate the DROP of a trigger that does not exist.
-          HARMLESS = /\A(ANALYZE|OPTIMIZE|REPAIR|FLUSH|TRUNCATE|DELETE|XA|GRANT|REVOKE|SET\ (PASSWORD|DEFAULT\ ROLE)|
-                       (CREATE|ALTER|DROP|RENAME)(\ OR\ REPLACE)?(\ DEFINER\ ?=\ ?\S+)?\ (TEMPORARY|USER|ROLE|EVENT)|
-                       ALTER\ TABLE\ \S+\ (ANALYZE|OPTIMIZE|REPAIR|REBUILD)\ PARTITION|DROP\ TRIGGER)\b/xi.freeze
+          # These change no table.
+          HARMLESS = /\A(TRUNCATE|DELETE|XA|GRANT|REVOKE|SET\ (PASSWORD|DEFAULT\ ROLE)|DROP\ TRIGGER|
+                       (CREATE|ALTER|DROP|RENAME)(\ OR\ REPLACE)?(\ DEFINER\ ?=\ ?\S+)?\ (USER|ROLE|EVENT))\b/xi.freeze
+          # A replay lacks nothing without these.
+          NO_CHANGE = /\A(ANALYZE|OPTIMIZE|REPAIR|FLUSH|(CREATE|DROP)(\ OR\ REPLACE)?\ TEMPORARY|
+                        ALTER\ TABLE\ \S+\ (ANALYZE|OPTIMIZE|REPAIR|REBUILD)\ PARTITION)\b/xi.freeze
+          # Galera does not replicate the DROP of a trigger that does not exist.
+          NO_TRIGGER = /\ADROP TRIGGER IF EXISTS\b/i.freeze
+
+          # The StatementText of a statement, without the settings before it
+          def self.text_of(group)
+            StatementText.of(group.query.to_s.sub(SETTINGS, ''))
+          end
 
           attr_reader :reservations
 
@@ -36,12 +45,8 @@ module PuppetX
             tables = group.maps.map { |map, _, _| map.name } - sequences.map { |row| row.map.name }
             return if sequences.any? && tables.empty?
 
-            @count += 1
             @tables = (@tables | tables).first(MAX_TABLES)
-            return unless group.standalone
-
-            text = StatementText.of(group.query.to_s.sub(SETTINGS, ''))
-            @unplaced << text unless text.match?(HARMLESS) || @unplaced.size >= MAX_DDL
+            group.standalone ? add_statement(LocalWrites.text_of(group)) : @count += 1
           end
 
           def waiting?
@@ -59,6 +64,15 @@ module PuppetX
             segment.local_tables = @tables.shift(@tables.size) if @tables.any?
             segment.local_ddl = @ddl.shift(@ddl.size) if @ddl.any?
             @count = 0
+          end
+
+          private
+
+          def add_statement(text)
+            return if NO_CHANGE.match?(text) || NO_TRIGGER.match?(text)
+
+            @count += 1
+            @unplaced << text unless text.match?(HARMLESS) || @unplaced.size >= MAX_DDL
           end
         end
       end

@@ -35,12 +35,13 @@ module PuppetX
             end
           end
 
-          def notes
+          # +on_empty+: the position after each statement that is known to have found its table empty.
+          def notes(on_empty = [])
             ddl = @goal.history.local_ddl(@route.origin.seqno...@position.seqno).map { |_, text| text }
             [*skipped.map { |position| skip_note(position) },
              *@skips.tables.map { |table| table_note(table) },
              ("leaves out DDL: #{Omissions.list(ddl)}" if ddl.any?), *local_writes, unlogged_grants,
-             unlogged_charsets, volatile].compact
+             unlogged_charsets, volatile(on_empty)].compact
           end
 
           private
@@ -93,18 +94,19 @@ module PuppetX
           end
 
           # The texts of the replayed statements with these digests
-          def replayed(digests)
+          def replayed(digests, except = [])
             all = @route.ddl_stretches.flat_map do |stretch|
               stretch.statements.select.with_index(1) do |one, count|
                 position = Position.new(stretch.from, count)
-                digests.include?(one.digest) && position > @route.origin && position <= @position
+                digests.include?(one.digest) && position > @route.origin && position <= @position &&
+                  !except.include?(position.to_a)
               end
             end
             all.map { |one| one.text.sub(/ \(.*/, '') }.uniq
           end
 
-          def volatile
-            texts = replayed(@goal.history.segments.flat_map { |segment| segment.volatile.to_a })
+          def volatile(on_empty)
+            texts = replayed(@goal.history.segments.flat_map { |segment| segment.volatile.to_a }, on_empty)
             return if texts.empty?
 
             "check the result of #{Omissions.list(texts.map { |text| text[0, 80].to_s })}: each server computes it " \

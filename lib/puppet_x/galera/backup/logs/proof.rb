@@ -27,7 +27,8 @@ module PuppetX
             History.milliseconds(backup.started) - CLOCK_TOLERANCE
           end
 
-          # +past_local_ddl+: whether it goes on after DDL that a member did not replicate. +saved+: see Checkpoints.
+          # +past_local_ddl+: whether it goes on after DDL that a member did not replicate, or a lambda that
+          # decides that for each (see History#local_ddl). +saved+: see Checkpoints.
           def initialize(history, backup, past_local_ddl: false, saved: {})
             @past_local_ddl = past_local_ddl
             @history = history
@@ -60,8 +61,10 @@ module PuppetX
 
           # The replay does not have that DDL, so later rows could mean something else there.
           def stop_at_local_ddl(route, limit)
-            seqno, = @history.local_ddl(route.origin.seqno...[route.reach, limit].min).first
-            seqno && !@past_local_ddl ? route.cut(seqno, :local_ddl) : route
+            return route if @past_local_ddl == true
+
+            seqno, = @history.local_ddl(route.origin.seqno...[route.reach, limit].min, @past_local_ddl || nil).first
+            seqno ? route.cut(seqno, :local_ddl) : route
           end
 
           def unfollowed(obstacle)

@@ -117,6 +117,7 @@ module PuppetX
           end
 
           def log_for(group)
+            @target.check(group)
             hand_over if @log && !room_for?(group)
             @log || (@log = new_log)
           end

@@ -19,9 +19,9 @@ module PuppetX
             @lock = Mutex.new
           end
 
-          def start
+          def start(fields = {})
             update('process' => { 'pid' => Process.pid, 'boot_id' => File.read(BOOT_ID).strip }, 'error' => nil,
-                   'fence' => nil, 'site' => nil)
+                   'fence' => nil, 'site' => nil, 'rival' => nil, **fields)
           end
 
           def read

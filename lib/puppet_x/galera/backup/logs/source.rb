@@ -8,6 +8,7 @@ require_relative '../error'
 require_relative '../replay_settings'
 require_relative '../tables'
 require_relative '../../mariadb/sql'
+require_relative 'turn'
 
 module PuppetX
   module Galera
@@ -18,7 +19,7 @@ module PuppetX
           VARIABLES = %w[log_bin log_bin_index log_slave_updates wsrep_gtid_mode gtid_domain_id wsrep_gtid_domain_id
                          encrypt_binlog wsrep_start_position pid_file datadir].freeze
           STATUS = %w[Uptime wsrep_cluster_status wsrep_local_state_comment wsrep_cluster_state_uuid
-                      wsrep_last_committed].freeze
+                      wsrep_last_committed wsrep_incoming_addresses wsrep_local_index].freeze
           QUERY = "SHOW GLOBAL VARIABLES WHERE Variable_name IN ('#{VARIABLES.join("','")}'); " \
                   "SHOW GLOBAL STATUS WHERE Variable_name IN ('#{STATUS.join("','")}'); SHOW MASTER STATUS"
           UNLOGGED = 'USE mysql; CHECKSUM TABLE global_priv, db, tables_priv, columns_priv, procs_priv, servers, ' \
@@ -41,7 +42,7 @@ module PuppetX
           # resumed::        [seqno, gtid] with which it was started, or nil
           # bootstrapped::   whether it has started the cluster
           State = Struct.new(:state_uuid, :seqno, :synced, :file, :position, :index, :datadir, :local_domain, :started,
-                             :resumed, :bootstrapped, keyword_init: true)
+                             :resumed, :bootstrapped, :turn, keyword_init: true)
 
           RECONNECT_SECONDS = 30
 
@@ -151,6 +152,7 @@ module PuppetX
                       index: File.expand_path(values['log_bin_index'], datadir),
                       local_domain: values['gtid_domain_id'].to_i, started: started(values),
                       resumed: resumed(values['wsrep_start_position'], uuid),
+                      turn: Turn.new(values['wsrep_incoming_addresses'].to_s, values['wsrep_local_index'].to_i),
                       bootstrapped: bootstrapped?(File.expand_path(values['pid_file'], datadir)))
           end
 

@@ -2,9 +2,11 @@
 
 require_relative '../../mariadb/unit'
 require_relative '../logs/collector'
+require_relative '../logs/report'
 require_relative '../logs/source'
 require_relative '../logs/spool'
 require_relative 'guard'
+require_relative 'takeover'
 
 module PuppetX
   module Galera
@@ -15,6 +17,7 @@ module PuppetX
           POLL_SECONDS = 0.3
           # The command may have ended before it stopped the cluster, and a much later stop is no demotion.
           PATIENCE_SECONDS = 3600
+          UPLOAD_SECONDS = 90
 
           def initialize(config, progress, spool: Logs::Spool.new(config.name), unit: Unit.new(config.service))
             @config = config
@@ -25,12 +28,8 @@ module PuppetX
 
           # Yields when nothing here speaks against the stop.
           def call(id, members, fence = Guard.new(@config).fence)
-            unless @config.replicas?
-              raise Error.new("galera::backup '#{@config.name}' has no replicas", "set 'replicas => true'")
-            end
-
-            Repository.new(@config).check_present
-            cursor
+            check_archive
+            Deadline.new.call { check_repository(Records.new(Repository.new(@config))) }
             yield
             wait_for('the server to stop') { stopped? }
             fence.demote(id, members) do
@@ -41,6 +40,27 @@ module PuppetX
           end
 
           private
+
+          def check_archive
+            unless @config.replicas?
+              raise Error.new("galera::backup '#{@config.name}' has no replicas", "set 'replicas => true'")
+            end
+
+            cursor
+            uploaded = Logs::Report.new(@config.name).read.dig('archived', 'time').to_i
+            return if stopped? || uploaded >= Time.now.to_i - UPLOAD_SECONDS
+
+            raise Error.new("this member has not archived its logs for #{UPLOAD_SECONDS} s",
+                            "see 'journalctl -u galera-archive-#{@config.name}' there")
+          end
+
+          # The start that takes a demotion back needs the same.
+          def check_repository(records)
+            records.check_coherent
+            records.check_writable
+            rival = records.promotions.first
+            raise Takeover.preceded_by(rival['host']) if rival
+          end
 
           def stopped?
             unit = @unit.look

@@ -7,13 +7,25 @@ module PuppetX
     module Backup
       module Sites
         # A member's side of a move between sites. Takeover is the replica's.
+        #
+        # A promotion closes the fence of each member that was armed or demoted before it. `fenced => true` arms a
+        # member only while there is no promotion, so that a forgotten one cannot stop the cluster.
         class Fence
           # A replica takes the writes now.
           class Closed < Error; end
 
-          # The marks of `fenced => true`, and of an operator who cannot wait. All others are the ids of demotions.
-          ALWAYS = 'always'
+          # All other marks are the ids of demotions.
+          ARMED = 'armed'
+          CLOSED = 'closed'
+          # By an operator who cannot wait for the repository
           OVERRIDE = 'override'
+          # Release 0.5.0 set it in place of ARMED, also after a promotion.
+          ALWAYS = 'always'
+
+          def self.undo_advice(host)
+            "to give up the writes on #{host}, run 'puppet galera promote --undo' there, or with --force on a " \
+              'member if it is gone'
+          end
 
           def initialize(records, marks)
             @records = records
@@ -27,36 +39,55 @@ module PuppetX
           end
 
           def demotions
-            @marks.to_a - [ALWAYS, OVERRIDE]
+            @marks.to_a - [ARMED, CLOSED, OVERRIDE, ALWAYS]
+          end
+
+          def disarm
+            [ARMED, ALWAYS].each { |mark| @marks.delete(mark) }
+          end
+
+          # Whether a promotion keeps this member down
+          def applies?
+            (@marks.to_a - [OVERRIDE]).any?
+          end
+
+          # A demoted member may not: it could outlast the others, while its record says that it has stopped.
+          def may_join_unchecked?
+            (@marks.to_a - [ARMED, ALWAYS]).empty?
           end
 
           # Raises unless the server may start.
           def pass
             ids = demotions
             ids.each { |id| @records.add('withdrawn', id) }
-            promotion = @records.current.find { |record| record['kind'] != 'demoted' }
-            raise closed(promotion) if promotion
-
-            ids.each { |id| @marks.delete(id) }
+            promotion = @records.promotions.first
+            close(promotion) if promotion
+            [*ids, CLOSED].each { |mark| @marks.delete(mark) }
           end
 
-          # Yields the record of a promotion, and then raises. With +always+, all starts depend on the repository
-          # after it was read once.
-          def watch(always: true)
-            promotion = @records.current.find { |record| record['kind'] == 'promoted' }
-            @marks.add(ALWAYS) if always && !@marks.to_a.include?(ALWAYS)
-            return unless promotion
-
-            yield promotion
-            raise closed(promotion)
+          # Raises if the server must stop. Returns the record of a promotion that does not stop it, or nil.
+          # +running+: the state UUID of the server, if it runs. Release 0.5.0 let it run with another one than the
+          # replica's.
+          def review(fenced:, running: nil)
+            promotion = @records.promotion
+            if promotion
+              @marks.delete(ALWAYS) if running && running != promotion['state_uuid']
+              close(promotion) if applies?
+            else
+              @marks.add(ARMED) if fenced
+              [CLOSED, ALWAYS].each { |mark| @marks.delete(mark) }
+            end
+            promotion
           end
 
           private
 
-          def closed(promotion)
-            Closed.new("this site refuses writes, because the replica #{promotion['host']} was promoted",
-                       'make it a replica of the new site (docs/second-site.md). To undo the promotion and give up ' \
-                       "its writes, stop that server for good, delete #{@records.place}, and wait a minute")
+          def close(promotion)
+            @marks.add(CLOSED)
+            @marks.delete(OVERRIDE)
+            host = promotion.fetch('host')
+            raise Closed.new("this site refuses writes, because the replica #{host} was promoted",
+                             "make it a replica of the new site (docs/second-site.md); #{Fence.undo_advice(host)}")
           end
         end
       end

@@ -2,9 +2,8 @@
 
 require_relative '../../mariadb/unit'
 require_relative '../../member/watcher_report'
-require_relative '../../system/command'
-require_relative '../config'
 require_relative '../repository'
+require_relative 'deadline'
 require_relative 'fence'
 require_relative 'marks'
 require_relative 'records'
@@ -13,68 +12,39 @@ module PuppetX
   module Galera
     module Backup
       module Sites
-        # Applies the Fence to a member's database: before each start, and with `fenced` also while it runs.
+        # Applies the Fence to a member whose database may be running. StartCheck does that before a start.
         class Guard
-          RETRY_SECONDS = 5
-
-          # Run by the database's unit.
-          def self.main(name)
-            new(Config.load(name)).before_start
-          end
-
           attr_reader :fence
 
           def initialize(config, marks = Marks.new(config.name))
             @config = config
             @marks = marks
-            @closed = false
+            @deadline = Deadline.new
             @fence = Fence.new(Records.new(Repository.new(config)), marks)
           end
 
-          def before_start
-            @marks.delete(Fence::ALWAYS) unless @config.fenced?
-            fence.pass if @marks.to_a.any?
-            @marks.delete(Fence::OVERRIDE)
-          rescue Error => e
-            raise if e.is_a?(Fence::Closed)
-            return if @marks.to_a.include?(Fence::OVERRIDE)
-
-            Puppet.err("failed to check whether a replica was promoted, so the server waits: #{e.message}. #{way_out}")
-            Kernel.sleep(RETRY_SECONDS)
-            retry
-          end
-
           # The block returns the state UUID of the running server, or nil.
-          def watch
-            @closed = false
-            pass_late if fence.demotions.any? && yield
-            if @config.fenced? || fence.demotions.any?
-              fence.watch(always: @config.fenced?) { |promotion| stop_server if promotion['state_uuid'] == yield }
-            end
+          def watch(&running)
+            fence.disarm unless @config.fenced?
+            @rival = @deadline.call { review(&running) }
             @marks.delete(Fence::OVERRIDE) if fence.demotions.empty?
           rescue Fence::Closed
-            @closed = true
+            stop_server if yield
             raise
           end
 
-          # How far a move to another site has come, for the status
-          def site
-            @closed ? 'promoted' : ('demoted' if fence.demotions.any?)
+          # For the status: how far a move has come, and a promoted replica that does not stop this site
+          def fields
+            closed = @marks.include?(Fence::CLOSED) && !@marks.include?(Fence::OVERRIDE)
+            { 'site' => closed ? 'promoted' : ('demoted' if fence.demotions.any?), 'rival' => @rival&.fetch('host') }
           end
 
           private
 
-          def way_out
-            risk = ' or will be (it would need no --force, and both sites would take writes)' if fence.demotions.any?
-            "If you are sure that none was#{risk}, run 'touch #{File.join(@marks.directory, Fence::OVERRIDE)}'"
-          end
-
-          # For a demoted member that was started by the override
-          def pass_late
-            fence.pass
-          rescue Fence::Closed
-            stop_server
-            raise
+          # A demoted member runs only if it was started by the override.
+          def review
+            fence.pass if fence.demotions.any? && yield
+            fence.review(fenced: @config.fenced?, running: (yield if @marks.include?(Fence::ALWAYS)))
           end
 
           # During a handover the writer would acknowledge more rows that the new site lacks.

@@ -21,7 +21,13 @@ module PuppetX
             File.directory?(directory) ? Dir.children(directory) : []
           end
 
+          def include?(name)
+            to_a.include?(name)
+          end
+
           def add(name)
+            return if include?(name)
+
             FileUtils.mkdir_p(directory, mode: 0o700)
             Durable.sync_directory(File.dirname(directory))
             Durable.write_once(File.join(directory, name), '')

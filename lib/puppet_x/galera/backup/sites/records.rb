@@ -52,6 +52,25 @@ module PuppetX
             paths.map { |path| JSON.parse(texts.fetch(path) { raise Error.new("cannot read #{path}", 'try again') }) }
           end
 
+          # With those that are only about to happen
+          def promotions
+            current.reject { |record| record['kind'] == 'demoted' }
+          end
+
+          def promotion
+            current.find { |record| record['kind'] == 'promoted' }
+          end
+
+          def withdraw(records)
+            records.map { |record| record.fetch('id') }.uniq.each { |id| add('withdrawn', id) }
+          end
+
+          # Raises unless each site sees the other's files at once.
+          def check_coherent
+            problem = @repository.storage.incoherence
+            raise problem if problem
+          end
+
           def place
             "the folder #{FOLDER} of #{@repository.location}"
           end

@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../error'
+require_relative 'fence'
 
 module PuppetX
   module Galera
@@ -8,6 +9,10 @@ module PuppetX
       module Sites
         # A replica's side of a move between sites. Fence is a member's.
         class Takeover
+          def self.preceded_by(host)
+            Error.new("the replica #{host} was promoted already", "follow that site; #{Fence.undo_advice(host)}")
+          end
+
           def initialize(records, state_uuid)
             @records = records
             @state_uuid = state_uuid
@@ -15,9 +20,10 @@ module PuppetX
 
           # The seqno of the demoted cluster's last transaction. Raises if a promotion could lose or split writes.
           def final_seqno
+            @records.check_coherent
             demoted, promotions = @records.current.partition { |record| record['kind'] == 'demoted' }
             rival = promotions.find { |record| record['host'] != @records.host || record['kind'] == 'promoted' }
-            raise Error.new("the replica #{rival['host']} was promoted already", 'follow that site instead') if rival
+            raise Takeover.preceded_by(rival['host']) if rival
 
             whole = demoted.group_by { |record| record['id'] }.values.select { |records| whole?(records) }
             raise Error.new('the cluster may still take writes', "run 'puppet galera demote' there") if whole.empty?
@@ -32,10 +38,10 @@ module PuppetX
             yield final_seqno
           end
 
-          # Lets the cluster start again after claims that have failed or were interrupted. Credentials that can only
-          # read have left none.
-          def withdraw(ids)
-            (ids & @records.current.map { |record| record['id'] }).each { |id| @records.add('withdrawn', id) }
+          # Lets the cluster start again. Call it only while this server takes no writes. Credentials that can only
+          # read have left nothing to withdraw.
+          def withdraw
+            @records.withdraw(@records.promotions.select { |record| record['host'] == @records.host })
           end
 
           def announce(id)

@@ -9,6 +9,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     description <<-TEXT
       Stops the cluster as `stop` does. Each member then uploads its last transactions and its position, which `promote`
       on the replica requires. Until that promotion, `start` takes the demotion back. Afterwards no member starts.
+      The cluster keeps serving if a member cannot archive its logs or write to the repository.
 
       Exit codes: 0 if the work has finished or was only shown, 1 if it was refused or has failed, 2 if it has not
       finished in time. You can repeat the command.
@@ -19,6 +20,9 @@ Puppet::Face.define(:galera, '0.1.0') do
     returns 'The same hash as `stop`.'
 
     shared_options :yes, :title
+    option '--force' do
+      summary 'Demote although none of the replicas that report is ready.'
+    end
     option '--timeout TIME' do
       summary 'How long to wait for all members, such as 90s. Default: 30m.'
     end

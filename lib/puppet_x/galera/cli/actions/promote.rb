@@ -7,10 +7,13 @@ Puppet::Face.define(:galera, '0.1.0') do
     summary 'Let a replica take writes in place of its cluster.'
     description <<-TEXT
       Applies the rest of the archive whatever the delay, records the promotion in the repository, and restarts the
-      server as one that takes writes. It never follows again. This needs neither Puppet Server nor orchestrator.
+      server as one that takes writes. This needs neither Puppet Server nor orchestrator.
 
       Without --force the cluster must have been demoted, and nothing is lost. With --force the preview shows what may
       be lost, and a paused replica is promoted where it is.
+
+      --undo stops the promoted server, lets the first site start again, and seeds the replica. If that server is gone,
+      run it with --force on a member.
 
       Exit codes: 0 if the server takes writes or that was only shown, 1 otherwise. You can repeat the command.
     TEXT
@@ -24,7 +27,10 @@ Puppet::Face.define(:galera, '0.1.0') do
     option '--force' do
       summary 'Promote although the first site was not demoted, and give up what it has not archived.'
     end
-    shared_options :yes
+    option '--undo' do
+      summary 'Take a promotion back, and give up the writes since.'
+    end
+    shared_options :yes, :title
 
     when_invoked { |options| PuppetX::Galera::Cli::ReplicaCommands.new(options).promote }
 

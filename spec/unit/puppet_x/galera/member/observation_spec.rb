@@ -14,7 +14,8 @@ RSpec.describe PuppetX::Galera::Observation do
   let(:state) { PuppetX::Galera::MemberState.new(File.join(directory, 'state'), File.join(directory, 'run')) }
   let(:unit) { instance_double(PuppetX::Galera::Unit, name: 'mariadb.service', look: look, start_position: nil) }
   let(:server) do
-    instance_double(PuppetX::Galera::Server, command: command, coordinator_log: nil, error_log: 'none', options: [])
+    instance_double(PuppetX::Galera::Server, command: command, coordinator_log: nil, error_log: 'none', options: [],
+                                             configured: nil)
   end
   let(:command) do
     instance_double(PuppetX::Galera::ServerCommand, program: "#{directory}/mariadbd", recovery_wrapper: [])
@@ -121,6 +122,16 @@ RSpec.describe PuppetX::Galera::Observation do
       end
       expect(seen('seqno')).to eq([41])
     end
+  end
+
+  it 'recovers again only when the redo log has changed' do
+    grastate(uuid, -1)
+    file('mysql/ib_logfile0')
+    logs = [41, 42].map { |seqno| "WSREP: Recovered position: #{uuid}:#{seqno},0-1-3" }
+    allow(command).to receive(:run) { PuppetX::Galera::Command::Result.new(status: 0, out: '', err: logs.shift) }
+    expect(seen('seqno') + seen('seqno')).to eq([41, 41])
+    File.write(File.join(datadir.path, 'ib_logfile0'), 'a commit', mode: 'a')
+    expect(seen('seqno')).to eq([42])
   end
 
   it_behaves_like 'a remover of unused coordinator logs' do

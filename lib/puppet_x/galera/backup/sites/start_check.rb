@@ -1,0 +1,92 @@
+# frozen_string_literal: true
+
+require 'fileutils'
+require_relative '../../mariadb/server'
+require_relative '../../member/member_state'
+require_relative '../../member/peer_probe'
+require_relative '../config'
+require_relative '../logs/report'
+require_relative 'deadline'
+require_relative 'guard'
+
+module PuppetX
+  module Galera
+    module Backup
+      module Sites
+        # Applies the Fence before a start of the database. Without the repository a member may join the others, which
+        # have passed the fence, but may not start or restore the cluster.
+        class StartCheck
+          FIRST_SECONDS = 10
+          RETRY_SECONDS = 5
+          # Has the id of the unit's start to which that applies. files/start-mariadbd enforces it.
+          JOIN_ONLY = '/run/galera-member/join-only'
+
+          # Run by the database's unit. An ordinary exit would wait for a check that hangs.
+          def self.main(name)
+            new(name).call
+            exit!(0)
+          end
+
+          def initialize(name, marks = Marks.new(name))
+            @name = name
+            @marks = marks
+            @deadline = Deadline.new
+            @file = Background::StatusFile.new("fence-#{name}")
+          end
+
+          # Returns when the server may start, and raises if it may not.
+          def call
+            seconds = FIRST_SECONDS
+            until @marks.include?(Fence::OVERRIDE) || passed?(Config.load(@name), seconds)
+              Kernel.sleep(RETRY_SECONDS)
+              seconds = Deadline::SECONDS
+            end
+          ensure
+            @file.remove
+          end
+
+          private
+
+          def passed?(config, seconds)
+            fence = Guard.new(config, @marks).fence
+            fence.disarm unless config.fenced?
+            error = failure(fence, seconds) if fence.applies?
+            return true unless error
+
+            joins = fence.may_join_unchecked? && !MemberState.new.token && other_member_runs?(config)
+            joins ? allow_joining(error) : report_wait(fence, error)
+            joins
+          end
+
+          def failure(fence, seconds)
+            @deadline.call(seconds) { fence.pass }
+            nil
+          rescue Error => e
+            e.is_a?(Fence::Closed) ? raise : e
+          end
+
+          def other_member_runs?(config)
+            list = Server.new(config.service).configured('wsrep_cluster_address').to_s
+            Reach.any?(list.delete_prefix('gcomm://').split(','), PeerProbe::PORT)
+          end
+
+          def allow_joining(error)
+            Puppet.warning("the server may only join the running cluster: #{error.text}")
+            FileUtils.mkdir_p(File.dirname(JOIN_ONLY), mode: 0o755)
+            File.write(JOIN_ONLY, ENV.fetch('INVOCATION_ID'))
+            File.chmod(0o644, JOIN_ONLY)
+          end
+
+          def report_wait(fence, error)
+            risk = ' or will be (it would need no --force, and both sites would take writes)' if fence.demotions.any?
+            override = File.join(@marks.directory, Fence::OVERRIDE)
+            advice = [*error.advice, "if you are sure that none was#{risk}, run 'touch #{override}' on this member"]
+            wait = Error.new("cannot check whether a replica was promoted: #{error.text}", advice.join('; '))
+            Puppet.err("the server waits, because it #{wait.message}")
+            Logs::Report.new(@name, file: @file).start('start_waits' => { 'text' => wait.text, 'next' => wait.advice })
+          end
+        end
+      end
+    end
+  end
+end
