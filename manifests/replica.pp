@@ -75,8 +75,8 @@ class galera::replica (
   Integer[1, 65535]                                                              $health_port          = 9201,
   Optional[Galera::Address]                                                      $health_address       = undef,
   Hash[
-    String[1],
-    Hash[String[1], Optional[Variant[Galera::Option_value, Deferred, Sensitive[Deferred], Array]]]
+    Pattern[/\A[\w.-]+\z/],
+    Hash[Pattern[/\A[\w.-]+\z/], Optional[Variant[Galera::Option_value, Numeric, Deferred, Sensitive[Deferred], Array]]]
   ]                                                                              $override_options     = {},
   Optional[Galera::Client_tls]                                                   $client_tls           = undef,
   Optional[Variant[String, Array]]                                               $orchestrator_url     = undef,
@@ -116,10 +116,16 @@ class galera::replica (
 
   if $ensure == 'absent' {
     $unannounced = '/var/lib/galera-replica/unannounced'
+    $state       = '/var/lib/galera-replica/state.json'
 
     exec { 'keep galera-replica until the repository has its promotion':
       command  => "echo 'The old site is not fenced yet: see puppet galera replica. If it is gone for good, delete ${unannounced}'; false",
       onlyif   => "test -e ${unannounced}",
+      provider => shell,
+    }
+    -> exec { 'keep galera-replica while its server would take writes beside the first site':
+      command  => "echo 'End its drill and wait for the seed, or promote it. To remove it all the same, delete ${state}'; false",
+      onlyif   => "grep -Eqs '\"(drill|closed)\":[t{]' ${state}",
       provider => shell,
     }
     -> service { 'galera-replica.service':

@@ -96,13 +96,16 @@ RSpec.describe 'the fence' do
     expect { undo.call(force: true, yes: true) }.to change { start }.from(false).to(true)
   end
 
-  it 'names the override while a mount hangs, and obeys it' do
+  it 'names the override while a mount hangs, and obeys it until it can read a promotion' do
     with_mount do |server|
       guard(repository: '/mnt').watch { 'u' }
       Process.kill('STOP', server)
       started = start { |line| system(line[/'(touch .*?)'/, 1], exception: true) }
       expect([started, start]).to eq([true, true])
     end
+    declare
+    takeover.announce('a1')
+    expect(start).to be(false)
   end
 
   it 'reads corrected settings while it waits' do

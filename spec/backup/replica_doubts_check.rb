@@ -63,6 +63,7 @@ RSpec.describe 'a replica that cannot seed' do
     cluster.everywhere('SET wsrep_osu_method = RSU; ALTER TABLE orders DROP total')
     write('INSERT INTO orders VALUES (3)')
     expect_orders '1,2', 'logs_incomplete'
+    expect { replica.command('drill') }.to raise_error(/no backup has logs/)
   end
 
   it 'continues after a restart of its server between rows, before a statement' do

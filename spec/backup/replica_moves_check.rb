@@ -67,6 +67,7 @@ RSpec.describe 'a replica that takes writes' do
     write((1..7).map { |number| "CREATE EVENT job#{number} ON SCHEDULE EVERY 1 DAY DO DO 0;" }.join)
     expect_orders '1', 'settings_differ'
     expect(replica.command('check')['said'].drop(1)).to match([/wait_timeout is '600' here, and '28800'/])
+    %w[drill end-drill].each { |verb| replica.command(verb, yes: true) }
     expect(replica.command('promote', force: true, yes: true)['said'].join).to include('invoices', 'job1', 'job7')
     query = 'SELECT @@max_connections, @@time_zone, @@sql_mode, @@max_allowed_packet'
     expect(replica.sql("#{query}, @@max_connect_errors")).to eq("#{cluster.sql(query)}\t4294967295")

@@ -135,8 +135,9 @@ RSpec.describe 'backups in the overview, the status and the metrics' do
   end
 
   it 'says why a fenced member is down' do
-    report(files(archive: { fence: { text: 'no route' } }), {}, server: 'stopped', cluster_status: nil)
-    expect(overview['notices']).to include(include('member' => db1, 'text' => 'is fenced: no route'))
+    waiting = files.merge('fence-nightly' => { start_waits: { text: 'has no route', next: 'touch it' } })
+    report(waiting, {}, server: 'starting', cluster_status: nil)
+    expect(table).to match(/#{db1} waits with its start, because it has no route.*\n +next: touch it/)
   end
 
   it 'leads with the promotion of a replica, and neither advises nor attempts a start' do

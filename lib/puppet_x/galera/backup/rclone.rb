@@ -67,6 +67,11 @@ module PuppetX
           (blocks * BLOCK) + [rest - BLOCK_HEADER, 0].max
         end
 
+        class << self
+          # Words before each program that touches a repository, or nil
+          attr_accessor :wrapper
+        end
+
         def initialize(config, location)
           @config = config
           @location = location
@@ -113,7 +118,7 @@ module PuppetX
 
         # Runs any program that uses the storage. Here +timeout+ always counts seconds without progress.
         def execute(*command, timeout:, **options)
-          Command.run(*command, timeout: @stall = Command::Stall.new(timeout), **options)
+          Command.run(*Rclone.wrapper, *command, timeout: @stall = Command::Stall.new(timeout), **options)
         ensure
           @stall = nil
         end

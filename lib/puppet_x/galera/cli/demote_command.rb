@@ -51,7 +51,9 @@ module PuppetX
           return UNKNOWN if rows.empty?
 
           text = "no replica is ready to take over (#{rows.map { |row| ReplicaStatus.line(row) }.join('; ')})"
-          @force ? "WARNING: #{text}" : raise(Puppet::Error, "#{text}; repair that, or add --force")
+          return "WARNING: #{text}" if @force || @job.overview['health'] == 'stopped'
+
+          raise Puppet::Error, "#{text}; repair that, or add --force"
         end
 
         def ready?

@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../replica/former_member'
 require_relative '../replica/lock'
 require_relative '../replica/promotion'
 
@@ -18,7 +19,9 @@ module PuppetX
         # Returns sentences.
         def call(apply:)
           host = @host
-          host && (host.promoted? || host['claims']) ? close(host, apply) : withdraw(apply)
+          return withdraw(apply) if !host || Replica::FormerMember.new(host).present?
+
+          host.promoted? || host['claims'] ? close(host, apply) : withdraw(apply)
         end
 
         private
@@ -42,7 +45,8 @@ module PuppetX
 
           names = promotions.map { |record| record['host'] }.uniq.join(', ')
           unless @options[:force]
-            raise AdvisedError.new("#{names} was promoted", 'run this there, or add --force if it is gone for good')
+            raise AdvisedError.new("#{names} was promoted",
+                                   'run this there if it is still a single server, or add --force if its site is gone')
           end
 
           records.withdraw(promotions) if apply

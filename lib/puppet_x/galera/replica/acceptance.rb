@@ -37,8 +37,7 @@ module PuppetX
         private
 
         def fields
-          notes = @host['notes'].values.flatten.map { |note| Status.gist(note) }
-          { 'doubt' => nil, 'exposed' => nil, 'accepted_notes' => @host['accepted_notes'].to_a | notes,
+          { 'doubt' => nil, 'exposed' => nil, 'accepted_notes' => @host['notes'],
             'accepted_settings' => @host.activity.read['differences'],
             'accepted_ddl' => local_ddl.any? ? last_local_ddl : @host['accepted_ddl'] }
         end

@@ -14,7 +14,7 @@ module PuppetX
         end
 
         def call
-          @host.state.update('closed' => true)
+          @host.state.update('closed' => @host['promotion'].slice('options', 'notes'))
           finish
         end
 

@@ -5,6 +5,7 @@ require_relative 'checkpoint'
 require_relative 'closing'
 require_relative 'feed'
 require_relative 'opening'
+require_relative 'seeding'
 
 module PuppetX
   module Galera
@@ -24,6 +25,7 @@ module PuppetX
           raise AdvisedError.new('the replica is paused, and would lose its position', 'resume it') if @host['paused']
           raise AdvisedError.new('a failed promotion is not withdrawn yet', 'try again in a minute') if @host['claims']
 
+          check_way_back
           BEGINS
         end
 
@@ -40,12 +42,19 @@ module PuppetX
         def preview_end
           raise AdvisedError, 'no drill is under way' unless @host.drill?
 
-          Backup::Sites::Deadline.new.call { Feed.new(@host).backups }
+          check_way_back
           ENDS
         end
 
         def finish
           preview_end.tap { Closing.new(@host).call }
+        end
+
+        private
+
+        def check_way_back
+          Backup::Sites::Deadline.new.call { @host.repository.check_present }
+          Seeding.new(@host, Feed.new(@host)).check_possible
         end
       end
     end

@@ -22,7 +22,7 @@ module PuppetX
       #   client_settings   those of the members, from the last backup that it has passed
       #   accepted_...      see Acceptance
       #   promotion         its server takes writes; with 'drill', the first site does not know
-      #   closed            it has taken writes, and is stopped until its next seed
+      #   closed            it has taken writes, and is stopped until its next seed; has what a new promotion needs
       #   paused, seed_wanted, swap, claims
       #
       # +activity+ is in memory, so that it can report a full disk: progress, error, obstacle, whether logs are

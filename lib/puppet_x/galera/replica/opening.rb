@@ -20,6 +20,7 @@ module PuppetX
 
         # A server that was started without the option file may already have clients, and is not restarted.
         def call
+          Durable.unlink(Host::BARRIER)
           if @database.option_files.following?
             @database.start
             notes = @database.session { |session| clean(session) }
@@ -28,7 +29,6 @@ module PuppetX
             @database.option_files.remove_following
           end
           configure
-          Durable.unlink(Host::BARRIER)
           @database.remove_files("{#{OptionFiles::LOCAL_LOG}.*,#{OptionFiles::LOGIN_FILE}}")
           @database.start
           @host.note_promotion('open' => true)

@@ -67,7 +67,7 @@ module PuppetX
           id = SecureRandom.hex(8)
           said = opened? ? [OPENED] : last_round(id)
           Durable.write(Host::UNANNOUNCED, '')
-          promotion = @host['promotion'].to_h.merge('id' => id, 'drill' => nil)
+          promotion = (@host['promotion'] || @host['closed']).to_h.merge('id' => id, 'drill' => nil)
           @host.state.update('promotion' => promotion, 'claims' => nil, 'closed' => nil)
           @force ? [*said, "what the first site committed after #{own_end} is lost", UNFENCED] : said
         end

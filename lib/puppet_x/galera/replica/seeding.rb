@@ -31,16 +31,33 @@ module PuppetX
           @feed.refresh
           goal = choose
           step = Step.new(@feed, goal, nil, @feed.end_of(goal, @host.due))
-          fields = { 'state_uuid' => step.backup.state_uuid, 'seed' => step.backup.seqno, 'position' => step.to.to_a,
-                     'time' => step.time, 'horizon' => step.time, 'notes' => { step.backup.id => step.notes },
-                     'checked' => step.checked, 'client_settings' => step.backup.client_settings }
+          fields = state_after(step)
           prepare(step)
           @database.option_files.write_members(step.backup)
           Swap.new(@host).call(fields, keep: keep?(step))
           Puppet.notice("seeded from backup #{step.backup.id}, up to position #{step.to.seqno}")
         end
 
+        # Before a step from which only a seed leads back
+        def check_possible
+          goal = @feed.goal_among(candidates) or raise no_backup
+          theirs = goal.route.backup.release
+          return if theirs == @feed.release
+
+          raise AdvisedError.new("the replica has MariaDB #{@feed.release}, and cannot seed from a backup of #{theirs}",
+                                 'finish the upgrade, and make a backup')
+        end
+
         private
+
+        def state_after(step)
+          backup = step.backup
+          on_empty = backup.state_uuid == @host['state_uuid'] ? @host['on_empty'].to_a : []
+          { 'state_uuid' => backup.state_uuid, 'seed' => backup.seqno, 'position' => step.to.to_a, 'time' => step.time,
+            'horizon' => step.time, 'notes' => { backup.id => step.notes(on_empty) }, 'on_empty' => on_empty,
+            'checked' => step.checked, 'client_settings' => backup.client_settings,
+            'accepted_settings' => @host['accepted_settings'] }
+        end
 
         def reason
           @host['doubt'] || @host.lasting_obstacle
@@ -61,13 +78,19 @@ module PuppetX
         end
 
         def choose
+          goal = @feed.goal_among(candidates)
+          goal && useful?(goal) ? goal : raise((too_early unless goal) || no_backup)
+        end
+
+        # A backup from before an accepted schema change lacks what the operator has repeated on the replica.
+        def candidates
           uuid = @feed.backups.fetch(0).state_uuid
           due = @host.due
           old_enough = @feed.backups.select { |one| one.state_uuid == uuid && (!due || one.time.to_f * 1000 <= due) }
           raise AdvisedError.new('no backup is as old as the delay', 'wait until one is') if old_enough.empty?
 
-          goal = @feed.goal_among(old_enough.reject { |backup| @failures.key?(backup.id) })
-          goal && useful?(goal) ? goal : raise((too_early unless goal) || no_backup)
+          accepted = @host['accepted_ddl'] if uuid == @host['state_uuid']
+          old_enough.reject { |backup| @failures.key?(backup.id) || (accepted && backup.seqno <= accepted) }
         end
 
         # Whether it gets past what has stopped the replica

@@ -20,17 +20,12 @@ module PuppetX
                        'other_promoted' => 'warning' }.freeze
         NOT_SERVING = %w[server_down data_in_doubt not_seeded in_drill].freeze
         NOT_READY = [*NOT_SERVING, 'service_down', 'round_failed', 'cannot_follow', 'replica_behind', 'replica_paused',
-                     'other_promoted'].freeze
+                     'source_silent', 'other_promoted'].freeze
         ACCEPT = "if it does not matter, run 'puppet galera replica accept'"
         SEEDS_AGAIN = 'the replica seeds again as soon as a backup allows it'
         SEED = "after the next backup, run 'puppet galera replica seed'; #{ACCEPT}"
         END_DRILL = "run 'puppet galera replica end-drill'"
         RESUME = "'puppet galera replica advance' goes up to a position; when you have what you need, run 'resume'"
-
-        # A note without its count, which grows
-        def self.gist(note)
-          note.sub(/ up to \d+ /, ' ')
-        end
 
         def initialize(host)
           @host = host
@@ -112,8 +107,8 @@ module PuppetX
         end
 
         def of_differences
-          accepted = @state['accepted_notes'].to_a
-          notes = @state['notes'].values.flatten.uniq.reject { |note| accepted.include?(Status.gist(note)) }
+          accepted = @state['accepted_notes'].to_h
+          notes = @state['notes'].flat_map { |backup, list| list - accepted[backup].to_a }.uniq
           settings = @activity['differences'].to_a - @state['accepted_settings'].to_a
           change = @activity['local_change']
           [*notes.map { |note| problem('logs_incomplete', note, SEED) },

@@ -48,7 +48,7 @@ module PuppetX
 
         def conclude
           @host.activity.update('obstacle' => nil, 'local_change' => nil)
-          @host.state.write(journal['fields'].merge(@host.state.read.slice('accepted_settings')))
+          @host.state.write(journal['fields'])
         end
 
         def journal

@@ -18,6 +18,11 @@ module PuppetX
       POLL = 0.01
       KILLED = 137
 
+      # The words that take a command out of its caller's unit
+      def self.scope
+        Process.uid.zero? && File.directory?('/run/systemd/system') ? SCOPE : []
+      end
+
       # +log+ must be on a file system that is empty after each boot. +wrapper+: words before each command.
       def initialize(log, wrapper: [])
         @log = log
@@ -43,7 +48,7 @@ module PuppetX
 
       def start(argv, env, log)
         log.truncate(0)
-        scope = Process.uid.zero? && File.directory?('/run/systemd/system') ? SCOPE : []
+        scope = Detached.scope
         # @type var options: untyped
         options = { in: File::NULL, out: log, err: log, pgroup: true, rlimit_nofile: Command.open_files }
         Process.detach(Kernel.spawn(Command.environment(env), *scope, 'sh', '-c', SCRIPT, 'sh', *argv, **options))

@@ -20,7 +20,7 @@ module PuppetX
             end
             thread.join(seconds) ? thread.value : raise(expired(seconds))
           ensure
-            thread&.kill
+            thread.kill.join(1) if thread&.alive?
           end
 
           private

@@ -4,6 +4,7 @@ require 'fileutils'
 require_relative '../../mariadb/server'
 require_relative '../../member/member_state'
 require_relative '../../member/peer_probe'
+require_relative '../../system/detached'
 require_relative '../config'
 require_relative '../logs/report'
 require_relative 'deadline'
@@ -21,8 +22,10 @@ module PuppetX
           # Has the id of the unit's start to which that applies. files/start-mariadbd enforces it.
           JOIN_ONLY = '/run/galera-member/join-only'
 
-          # Run by the database's unit. An ordinary exit would wait for a check that hangs.
+          # Run by the database's unit, which does not start while it has a program that hangs. An ordinary exit would
+          # wait for that, too.
           def self.main(name)
+            Rclone.wrapper = Detached.scope
             new(name).call
             exit!(0)
           end
@@ -30,14 +33,15 @@ module PuppetX
           def initialize(name, marks = Marks.new(name))
             @name = name
             @marks = marks
-            @deadline = Deadline.new
+            @deadlines = {}
+            @override = File.join(marks.directory, Fence::OVERRIDE)
             @file = Background::StatusFile.new("fence-#{name}")
           end
 
           # Returns when the server may start, and raises if it may not.
           def call
             seconds = FIRST_SECONDS
-            until @marks.include?(Fence::OVERRIDE) || passed?(Config.load(@name), seconds)
+            until new_override? || passed?(Config.load(@name), seconds)
               Kernel.sleep(RETRY_SECONDS)
               seconds = Deadline::SECONDS
             end
@@ -47,19 +51,24 @@ module PuppetX
 
           private
 
+          # One that an earlier start has used counts only after a failed check: a replica may have been promoted since.
+          def new_override?
+            File.zero?(@override) && Durable.write(@override, "used\n").then { true }
+          end
+
           def passed?(config, seconds)
             fence = Guard.new(config, @marks).fence
             fence.disarm unless config.fenced?
-            error = failure(fence, seconds) if fence.applies?
-            return true unless error
+            error = failure(fence, @deadlines[config.repository] ||= Deadline.new, seconds) if fence.applies?
+            return true if !error || File.exist?(@override)
 
             joins = fence.may_join_unchecked? && !MemberState.new.token && other_member_runs?(config)
             joins ? allow_joining(error) : report_wait(fence, error)
             joins
           end
 
-          def failure(fence, seconds)
-            @deadline.call(seconds) { fence.pass }
+          def failure(fence, deadline, seconds)
+            deadline.call(seconds) { fence.pass }
             nil
           rescue Error => e
             e.is_a?(Fence::Closed) ? raise : e
@@ -79,8 +88,7 @@ module PuppetX
 
           def report_wait(fence, error)
             risk = ' or will be (it would need no --force, and both sites would take writes)' if fence.demotions.any?
-            override = File.join(@marks.directory, Fence::OVERRIDE)
-            advice = [*error.advice, "if you are sure that none was#{risk}, run 'touch #{override}' on this member"]
+            advice = [*error.advice, "if you are sure that none was#{risk}, run 'touch #{@override}' on this member"]
             wait = Error.new("cannot check whether a replica was promoted: #{error.text}", advice.join('; '))
             Puppet.err("the server waits, because it #{wait.message}")
             Logs::Report.new(@name, file: @file).start('start_waits' => { 'text' => wait.text, 'next' => wait.advice })
