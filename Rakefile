@@ -21,10 +21,11 @@ task(:metadata) { sh 'metadata-json-lint metadata.json' }
 desc 'Write REFERENCE.md'
 task(:reference) { sh 'puppet strings generate --format markdown --out REFERENCE.md' }
 
-desc 'Write docs/commands.md'
+desc 'Write docs/commands.md and files/completion.bash'
 task(:commands) do
   require_relative 'tools/lib/command_reference'
   File.write('docs/commands.md', CommandReference.text)
+  File.write('files/completion.bash', CommandReference.completion)
 end
 
 task default: %i[manifests metadata rubocop spec]

@@ -35,11 +35,11 @@
 #   The file from which the service reads its settings. The default means `/etc/sysconfig/garb` if the package uses
 #   that file.
 define galera::arbitrator (
-  Galera::Cluster_title            $cluster,
+  Galera::Cluster_title            $cluster          = galera::site('cluster'),
   Enum['present', 'absent']        $ensure           = 'present',
   String[1]                        $host             = $trusted['certname'],
   Optional[Galera::Address]        $address          = galera::default_address(),
-  Optional[Variant[String, Array]] $orchestrator_url = undef,
+  Optional[Variant[String, Array]] $orchestrator_url = galera::site('orchestrator_url'),
   Integer[0, 3600]                 $wait             = 120,
   Galera::Service_name             $service_name     = 'garb',
   String                           $config_file      = '/etc/default/garb',

@@ -69,11 +69,11 @@
 # @param binlogs
 #   Whether the binary logs are archived, too, so that the cluster can be restored to any transaction.
 # @param replicas
-#   With `binlogs`, whether an idle cluster archives a transaction each minute, so that replicas can tell that it is alive.
+#   Implies `binlogs`. Whether an idle cluster archives a transaction each minute, so that replicas can tell that it is alive.
 #   `puppet galera demote` needs it, too.
 # @param fenced
-#   With `replicas`, whether the members stop and stay down once a replica was promoted. No member then starts while the
-#   repository is unreachable.
+#   Implies `replicas`. Whether the members stop and stay down once a replica was promoted. After an outage of all members,
+#   the cluster then waits for the repository.
 # @param rehearse
 #   With `binlogs`, whether restores are rehearsed: a member replays the archive from one backup to the next, and
 #   compares the result with that backup.
@@ -110,11 +110,11 @@
 #   Options of rclone without their leading dashes, such as `{ 'timeout' => '5m', 's3-provider' => 'Ceph' }`: those of
 #   its S3 and SFTP backends, and those for the network. They apply to backups, archiving and restores.
 define galera::backup (
-  Galera::Cluster_title                                                          $cluster,
-  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $key                  = undef,
+  Galera::Cluster_title                                                          $cluster              = galera::site('cluster'),
+  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $key                  = galera::site('key'),
   Enum['present', 'absent']                                                      $ensure               = 'present',
   String                                                                         $on_calendar          = '02:00',
-  String                                                                         $repository           = '/var/backups/galera',
+  String                                                                         $repository           = galera::site('repository', '/var/backups/galera'),
   Integer[1]                                                                     $keep                 = 7,
   Optional[Variant[String, Integer]]                                             $keep_for             = undef,
   Optional[Integer[0]]                                                           $keep_daily           = undef,
@@ -126,27 +126,27 @@ define galera::backup (
   Boolean                                                                        $verify               = true,
   String                                                                         $work_directory       = '/var/lib/galera-backup',
   Optional[Variant[String, Integer]]                                             $restore_memory       = undef,
-  Boolean                                                                        $binlogs              = false,
-  Boolean                                                                        $replicas             = false,
   Boolean                                                                        $fenced               = false,
+  Boolean                                                                        $replicas             = $fenced,
+  Boolean                                                                        $binlogs              = $replicas,
   Boolean                                                                        $rehearse             = true,
   Variant[String, Integer]                                                       $rehearse_every       = '1d',
   Optional[Variant[String, Integer]]                                             $rehearse_rate        = undef,
   Array[String[1]]                                                               $packages             = lookup('galera::backup::packages'),
   Optional[Galera::Service_name]                                                 $service_name         = undef,
-  Optional[String]                                                               $s3_endpoint          = undef,
-  Optional[Pattern[/\A[\w-]+\z/]]                                                $s3_region            = undef,
-  Optional[Variant[String[1], Sensitive[String], Sensitive[Deferred], Deferred]] $s3_access_key_id     = undef,
-  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $s3_secret_access_key = undef,
-  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $s3_session_token     = undef,
-  Optional[Variant[String[1], Sensitive[String], Sensitive[Deferred], Deferred]] $s3_proxy             = undef,
-  Variant[String, Array[String]]                                                 $sftp_host_keys       = [],
-  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $sftp_private_key     = undef,
-  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $sftp_password        = undef,
+  Optional[String]                                                               $s3_endpoint          = galera::site('s3_endpoint'),
+  Optional[Pattern[/\A[\w-]+\z/]]                                                $s3_region            = galera::site('s3_region'),
+  Optional[Variant[String[1], Sensitive[String], Sensitive[Deferred], Deferred]] $s3_access_key_id     = galera::site('s3_access_key_id'),
+  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $s3_secret_access_key = galera::site('s3_secret_access_key'),
+  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $s3_session_token     = galera::site('s3_session_token'),
+  Optional[Variant[String[1], Sensitive[String], Sensitive[Deferred], Deferred]] $s3_proxy             = galera::site('s3_proxy'),
+  Variant[String, Array[String]]                                                 $sftp_host_keys       = galera::site('sftp_host_keys', []),
+  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $sftp_private_key     = galera::site('sftp_private_key'),
+  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $sftp_password        = galera::site('sftp_password'),
   Hash[
     Pattern[/\A[a-z][a-z0-9-]*\z/],
     Variant[String, Numeric, Boolean, Sensitive[String], Sensitive[Deferred], Deferred]
-  ]                                                                              $rclone_options       = {},
+  ]                                                                              $rclone_options       = galera::site('rclone_options', {}),
 ) {
   include galera
 
@@ -198,6 +198,9 @@ define galera::backup (
     if $fenced and !$replicas {
       fail("galera::backup '${title}' with fenced => true needs replicas => true")
     }
+    if $replicas and $repository == '/var/backups/galera' {
+      warning("galera::backup '${title}': a replica and the fence need a repository that both sites share, and ${repository} is the default")
+    }
     if $member and $galera::member::cluster != $cluster {
       fail("galera::backup '${title}' is for the cluster ${cluster}, but this node is a member of ${galera::member::cluster}")
     }
@@ -212,7 +215,7 @@ define galera::backup (
       warning("galera::backup '${title}': keep_for => '${keep_for}' means minutes, not months; use d, w or y for longer times")
     }
     [$keep_seconds, $max_seconds, $rehearse_seconds] = ['keep_for', 'max_age', 'rehearse_every'].map |$duration| {
-      galera::checked('duration', $duration).then |$text| { galera::seconds($text) }
+      galera::checked('duration', $duration)
     }
 
     galera_backup { $title:

@@ -55,11 +55,22 @@ define galera::cluster (
   Optional[Boolean]                          $allow_read_only    = undef,
   Optional[Integer[0]]                       $restart_seconds    = undef,
   Optional[Integer[0]]                       $reboot_seconds     = undef,
-  Array[Galera::Accepted_check, 0, 200]      $accept             = [],
+  Array[Hash, 0, 200]                        $accept             = [],
   Optional[Boolean]                          $own_keys           = undef,
   Optional[Integer[1]]                       $key_version        = undef,
 ) {
-  $of_tables = ['comparison_failed', 'primary_keys', 'unreplicated_tables']
+  galera::check_accepted($accept)
+  $accept.filter |$one| { $one['member'] =~ Pattern[/\A[^.]+\z/] and $trusted['certname'] =~ Pattern[/\./] }.each |$one| {
+    warning("Galera::Cluster[${title}]: 'accept' needs a member's whole certname, such as ${one['member']}.${trusted['domain']}")
+  }
+  if $key_version and $own_keys != true {
+    warning("Galera::Cluster[${title}]: key_version has an effect only on a cluster with its own keys; set own_keys => true")
+  }
+  if $own_keys and $replication_tls == false {
+    warning("Galera::Cluster[${title}]: own_keys has no effect with replication_tls => false")
+  }
+
+  $of_tables = ['accounts_differ', 'comparison_failed', 'primary_keys', 'unreplicated_tables']
   $accept.filter |$one| { $one['table'] }.each |$one| {
     unless $one['code'] in $of_tables and '.' in $one['table'] {
       fail("Galera::Cluster[${title}]: 'accept' takes a table as schema.table, and only for ${of_tables.join(', ')}")

@@ -75,7 +75,7 @@
 # @param reboot_command
 #   The shell command that reboots the machine in its turn. Default: `systemctl reboot`.
 define galera::follower (
-  Galera::Cluster_title              $cluster,
+  Galera::Cluster_title              $cluster                = galera::site('cluster'),
   Enum['present', 'absent']          $ensure                 = 'present',
   String[1]                          $host                   = $trusted['certname'],
   Optional[Galera::Address]          $address                = galera::default_address(),
@@ -98,7 +98,7 @@ define galera::follower (
   Optional[String[1]]                $reboot_command         = undef,
   Optional[String]                   $kept_copies_directory  = undef,
   Optional[Boolean]                  $replace_without_copy   = undef,
-  Hash[String[1], Hash[String[1], Optional[Variant[Galera::Option_value, Deferred, Sensitive[Deferred], Array]]]] $override_options = {},
+  Hash[String[1], Hash[String[1], Optional[Variant[Galera::Option_value, Deferred, Sensitive[Deferred], Array]]]] $override_options = galera::site('override_options', {}),
 ) {
   galera::host { $title:
     ensure                 => $ensure,

@@ -47,7 +47,7 @@ define galera::haproxy (
   Integer[1, 65535]                $health_port      = 9200,
   Integer[1, 600]                  $connect_wait     = 45,
   Integer[1]                       $max_connections  = 4096,
-  Optional[Variant[String, Array]] $orchestrator_url = undef,
+  Optional[Variant[String, Array]] $orchestrator_url = galera::site('orchestrator_url'),
   Optional[Galera::Proxy_address]  $metrics_bind     = undef,
   Boolean                          $log_connections  = false,
 ) {
@@ -88,6 +88,11 @@ define galera::haproxy (
       force  => true,
     }
   } else {
+    $is_named = galera::site('proxies', []).any |$one| { $one == $proxy or ($one =~ /\A\/(.*)\/\z/ and $proxy =~ "\\A(${1})\\z") }
+    if galera::site('cluster', '') == $cluster and !$is_named {
+      fail("Galera::Haproxy[${title}]: add ${proxy} to 'proxies' of galera::site, which gives it access to the cluster")
+    }
+
     galera::shared_resource('package', 'haproxy', { 'ensure' => 'installed' })
     galera::shared_resource('package', 'socat', { 'ensure' => 'installed' })
 

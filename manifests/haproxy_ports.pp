@@ -30,7 +30,18 @@ define galera::haproxy_ports (
     $ports.each |$index, $port| {
       if $port in [$health_port, 4444, 4567, 4568] or ($port == $member_port and $wide[$index]) {
         fail("Galera::Haproxy[${title}]: this node is a member, which needs port ${port}; choose another, such as '0.0.0.0:3316'")
+      } elsif $port == $member_port {
+        warning("Galera::Haproxy[${title}]: this member listens on port ${port} of all addresses, unless you set its bind-address")
       }
+    }
+  }
+
+  if getvar('galera::replica::ensure') == 'present' {
+    if $galera::replica::health_port in $ports and !$galera::replica::health_address {
+      fail("Galera::Haproxy[${title}]: this node is a replica, which needs port ${galera::replica::health_port}; choose another")
+    }
+    if 3306 in $ports and !$galera::replica::override_options.values.any |$settings| { /\A(port|bind.address)\z/ in $settings } {
+      fail("Galera::Haproxy[${title}]: this node is a replica, which needs port 3306 unless override_options has its port; choose another")
     }
   }
 }

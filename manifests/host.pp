@@ -98,12 +98,12 @@
 # @param reboot_command
 #   The shell command that reboots the machine in its turn. Default: `systemctl reboot`.
 define galera::host (
-  Galera::Cluster_title              $cluster,
+  Galera::Cluster_title              $cluster                = galera::site('cluster'),
   Enum['present', 'absent']          $ensure                 = 'present',
   String[1]                          $host                   = $trusted['certname'],
   Optional[Galera::Address]          $address                = galera::default_address(),
   Galera::Desired_role               $desired_role           = 'any',
-  Optional[Variant[String, Array]]   $orchestrator_url       = undef,
+  Optional[Variant[String, Array]]   $orchestrator_url       = galera::site('orchestrator_url'),
   Integer[0, 3600]                   $wait                   = 120,
   Optional[Galera::Service_name]     $service_name           = undef,
   Optional[String]                   $datadir                = undef,
@@ -113,7 +113,7 @@ define galera::host (
   Optional[String]                   $wsrep_provider         = undef,
   Optional[String[1]]                $wsrep_provider_options = undef,
   Optional[Boolean]                  $sst_tls                = undef,
-  Optional[Galera::Client_tls]       $client_tls             = undef,
+  Optional[Galera::Client_tls]       $client_tls             = galera::site('client_tls'),
   Optional[String[1]]                $package_ensure         = undef,
   Optional[String[1]]                $package_name           = undef,
   Optional[Integer[0, 3600]]         $drain_timeout          = undef,
@@ -122,7 +122,7 @@ define galera::host (
   Optional[String[1]]                $reboot_command         = undef,
   Optional[String]                   $kept_copies_directory  = undef,
   Optional[Boolean]                  $replace_without_copy   = undef,
-  Hash[String[1], Hash[String[1], Optional[Variant[Galera::Option_value, Deferred, Sensitive[Deferred], Array]]]] $override_options = {},
+  Hash[String[1], Hash[String[1], Optional[Variant[Galera::Option_value, Deferred, Sensitive[Deferred], Array]]]] $override_options = galera::site('override_options', {}),
 ) {
   ['datadir', 'config_file', 'wsrep_provider', 'kept_copies_directory'].each |$path| { galera::checked('path', $path) }
 

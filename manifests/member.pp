@@ -115,7 +115,7 @@
 #   Parameters of `galera::host` as a hash. A parameter of this class takes precedence over its key here;
 #   `override_options` are merged setting by setting.
 class galera::member (
-  Galera::Cluster_title                                      $cluster,
+  Galera::Cluster_title                                      $cluster                = galera::site('cluster'),
   Enum['present', 'absent']                                  $ensure                 = 'present',
   Array[String[1], 1]                                        $packages               = ['mariadb-server'],
   Array[String[1]]                                           $prerequisites          = [],

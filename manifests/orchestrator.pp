@@ -88,7 +88,7 @@ class galera::orchestrator (
   Optional[
     Variant[Sensitive[String], Sensitive[Deferred], Deferred]
   ]                                  $postgresql_password = undef,
-  Array[Pattern[/\A[a-z0-9._-]+\z/]] $peers               = [],
+  Array[Pattern[/\A[a-z0-9._-]+\z/]] $peers               = galera::site('orchestrators', []) - [$certname],
   Boolean                            $manage_libpq        = true,
   Boolean                            $manage_programs     = true,
   Enum['running', 'stopped']         $service_ensure      = 'running',
@@ -101,6 +101,10 @@ class galera::orchestrator (
     galera::checked('hosts', 'postgresql.hosts')
     ['sslrootcert', 'sslcrl', 'sslcert', 'sslkey'].each |$path| { galera::checked('path', "postgresql.${path}") }
     assert_type(Galera::Postgresql, $postgresql)
+  }
+
+  unless $certname in galera::site('orchestrators', [$certname]) {
+    fail("galera::orchestrator: add ${certname} to 'orchestrators' of galera::site, so that the other nodes use it")
   }
 
   if !$postgresql and ($postgresql_password or !$peers.empty) {
@@ -167,6 +171,9 @@ class galera::orchestrator (
   $others       = $peers - [$certname]
   $all_names    = [$certname] + $others
   $peer_rules   = if $others.empty { [] } else { [{ 'name' => 'other orchestrators', 'routes' => '*', 'allow' => $others }] }
+  $site_rules   = { 'proxies' => '/plan/v1/clusters/*/overview', 'monitors' => '/metrics' }.map |$role, $route| {
+    unless galera::site($role).empty { { 'name' => "${role} of galera::site", 'routes' => $route, 'allow' => galera::site($role) } }
+  }.filter |$rule| { $rule }
   $own_compiler = $compilers.empty or $certname in $compilers
 
   group { $user:
@@ -196,6 +203,8 @@ class galera::orchestrator (
     }
     File['/usr/bin/plan-orchestrator'] ~> Service['plan-orchestrator']
   }
+
+  contain galera::operator_files
 
   file { $config_dir:
     ensure  => directory,
@@ -232,7 +241,7 @@ class galera::orchestrator (
         'clusters'      => "${config_dir}/clusters.d",
         'postgresql'    => $database,
         'compilers'     => if $compilers.empty and !$others.empty { $all_names } else { $compilers },
-        'authorization' => $authorization + $peer_rules,
+        'authorization' => $authorization + $site_rules + $peer_rules,
         'limits'        => $limits,
     }),
     notify  => Exec['reload plan-orchestrator'],

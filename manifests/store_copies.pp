@@ -19,7 +19,7 @@
 #   include galera::store_copies
 class galera::store_copies (
   Enum['present', 'absent']        $ensure           = 'present',
-  Optional[Variant[String, Array]] $orchestrator_url = undef,
+  Optional[Variant[String, Array]] $orchestrator_url = galera::site('orchestrator_url'),
   String                           $directory        = '/var/backups/plan-orchestrator',
   String                           $on_calendar      = 'hourly',
   Integer[1]                       $keep             = 48,

@@ -43,7 +43,7 @@
 class galera::watcher (
   Enum['present', 'absent']   $ensure                   = 'present',
   Boolean                     $agent_runs               = true,
-  Optional[Integer[1, 65535]] $health_port              = undef,
+  Optional[Integer[1, 65535]] $health_port              = unless galera::site('proxies').empty { 9200 },
   Boolean                     $available_when_donor     = false,
   Boolean                     $available_when_read_only = true,
   Boolean                     $probe_skips_init_connect = false,

@@ -23,7 +23,8 @@ RSpec.describe 'parameters as people type them' do
   end
 
   { 'keep_for' => { '30 days' => 2_592_000, '1 Year' => 31_622_400 }, 'max_age' => { '90 min' => 5400 },
-    'rehearse_every' => { '12H' => 43_200 }, 'upload_rate' => { '20MB' => '20M', '500 KiB/s' => '500K' },
+    'rehearse_every' => { '12H' => 43_200, '1h30m' => 5400, '90s' => 90 },
+    'upload_rate' => { '20MB' => '20M', '500 KiB/s' => '500K' },
     'restore_memory' => { '16g' => '16G', "512\u00A0MB" => '512M' },
     'repository' => { '/mnt/données' => '/mnt/données' } }.each do |name, values|
     values.each do |text, value|
@@ -56,7 +57,7 @@ RSpec.describe 'parameters as people type them' do
     end
   end
 
-  { [backup, 'keep_for'] => [30, '30', '6M', '1 month', '0 days', '1.5h'],
+  { [backup, 'keep_for'] => [30, '30', '6M', '1 month', '0 days', 0],
     [backup, 'upload_rate'] => [20, '20Mb', '20 Mbit/s', '1,5M'],
     [backup, 'restore_memory'] => %w[16m 512KB],
     [backup, 'repository'] => ['sftp://user:hush@nas/a', 'nas:/backup', "/a\n"],
@@ -69,6 +70,31 @@ RSpec.describe 'parameters as people type them' do
       it "refuses #{name} => #{value.inspect}" do
         expect(error_of("#{start} #{name} => #{value.inspect} }")).to show_a_form_of(name)
       end
+    end
+  end
+
+  replica = "class { 'galera::replica': cluster => 'c', key => Sensitive('k'),"
+  cluster = "#{orchestrator} } galera::cluster { 'c':"
+  { "#{replica} delay => 0, max_lag => '90s', health_address => '0.0.0.0' }" => /no error/,
+    "#{replica} health_address => 'a:1' }" => /must be an address without a port/,
+    "#{replica} } galera::haproxy { 'c': }" => /is a replica, which needs port 3306/,
+    "#{replica} override_options => { mysqld => { port => 3316 } } } galera::haproxy { 'c': }" => /no error/,
+    "#{cluster} accept => [{ code => 'accounts_differ', table => 'mysql.proc' }] }" => /no error/,
+    "#{cluster} accept => [{ code => 'primary_key' }] }" => /did you mean 'primary_keys'/,
+    "#{cluster} accept => [{ code => 'cluster_down' }] }" => /cannot be accepted/,
+    "#{cluster} accept => [{ code => 'room', host => 'a' }] }" => /key 'host'/ }.each do |manifest, error|
+    it("gives #{error.source} for #{manifest}") { expect(error_of(manifest)).to match(error) }
+  end
+
+  { "#{cluster} accept => [{ code => 'room', member => 'db1' }] }" => /whole certname/,
+    "#{cluster} key_version => 2 }" => /set own_keys/,
+    "#{cluster} own_keys => true, replication_tls => false }" => /own_keys has no effect/,
+    "#{member} } #{backup} replicas => true, fenced => true }" => /that both sites share/,
+    "#{member} } galera::haproxy { 'c': bind => '127.0.0.1:3306' }" => /bind-address/ }.each do |manifest, warning|
+    it "warns of #{manifest}" do
+      logs = []
+      Puppet::Util::Log.with_destination(Puppet::Test::LogCollector.new(logs)) { compile(manifest) }
+      expect(logs.select { |log| log.level == :warning }.map(&:message)).to include(warning)
     end
   end
 

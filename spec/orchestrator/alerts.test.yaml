@@ -1,5 +1,5 @@
-# promtool test rules: what docs/monitoring/alerts.yaml says, and when it says nothing.
-rule_files: [../../docs/monitoring/alerts.yaml]
+# promtool test rules: what files/monitoring/alerts.yaml says, and when it says nothing.
+rule_files: [../../files/monitoring/alerts.yaml]
 evaluation_interval: 30s
 
 tests:

@@ -4,8 +4,8 @@ require 'open3'
 require_relative '../support/backup_files'
 require_relative '../support/formed_cluster'
 
-RSpec.describe 'docs/monitoring' do
-  folder = File.expand_path('../../docs/monitoring', __dir__)
+RSpec.describe 'files/monitoring' do
+  folder = File.expand_path('../../files/monitoring', __dir__)
   alerts = File.join(folder, 'alerts.yaml')
   dashboard = JSON.parse(File.read(File.join(folder, 'dashboard.json')))
 
@@ -14,7 +14,7 @@ RSpec.describe 'docs/monitoring' do
     @cluster.members.each_key { |name| @cluster.see(name) }
     @cluster.see('db1.example.com', local_state: 'Donor/Desynced', work: BackupFiles.at(Time.now.to_i))
     @cluster.see('db2.example.com', gauges: { recv_queue: 9, send_queue: 2, lag_seconds: 3, paused_percent: 40 },
-                                    details: { settings: { innodb_doublewrite: 'OFF' } })
+                                    details: { settings: { innodb_doublewrite: 'OFF' } }, writer: 'writer')
     @cluster.see('db3.example.com', server: 'failed', cluster_status: nil, local_state: nil, sql: 'none')
     @metrics = @cluster.get('/metrics')
   end
@@ -34,6 +34,7 @@ RSpec.describe 'docs/monitoring' do
     %w[active standbys store_available].each { |name| added["plan_orchestrator_#{name}"] = %w[job instance] }
     # Only with an accepted check: checks_spec.rb has these.
     added['plan_orchestrator_check_accepted'] = %w[job instance cluster code member]
+    added['plan_orchestrator_replica_lag_seconds'] = %w[cluster replica] # see replicas_spec.rb
     samples = @metrics.lines.grep_v(/\A#/).map { |line| line.match(/\A(\w+)(?:\{(.*)\})? \S+\n\z/).captures }
     samples.each_with_object(added) do |(name, labels), all|
       all[name] = labels.to_s.scan(/(\w+)="(?:[^"\\]|\\.)*"/).flatten | %w[job instance]
@@ -64,6 +65,7 @@ RSpec.describe 'docs/monitoring' do
       'plan_orchestrator_member_serving{cluster="cluster_1",member="db3.example.com"} 0',
       'plan_orchestrator_member_seqno{cluster="cluster_1",member="db1.example.com"} 42',
       'plan_orchestrator_cluster_bootstrapped{cluster="cluster_1"} 1',
+      'plan_orchestrator_member_writer{cluster="cluster_1",member="db2.example.com"} 1',
       'plan_orchestrator_notices{cluster="cluster_1"} 1',
       'plan_orchestrator_member_watched{cluster="cluster_1",member="db2.example.com"} 1',
       'plan_orchestrator_member_recv_queue{cluster="cluster_1",member="db2.example.com"} 9',

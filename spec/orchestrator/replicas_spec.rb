@@ -23,6 +23,12 @@ RSpec.describe 'a replica in the status' do
     expect(table).not_to include('db4')
   end
 
+  it "is a finding if the members' backup lacks `replicas`" do
+    cluster.see_replica(state: 'following', lag: 7, ready: true)
+    cluster.see_backup(archive: { replicas: false })
+    expect(table).to include("set 'replicas => true'")
+  end
+
   it 'needs its own admission as a replica of this cluster, and plain values' do
     others = [%w[db5 cluster_1/replicas], %w[db4 cluster_1], %w[db4 cluster_2/replicas]]
     admissions = [nil, *others.map { |certname, title| @daemon.admission(certname, title, 'Galera::Replica') }]

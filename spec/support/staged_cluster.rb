@@ -88,7 +88,7 @@ class StagedCluster
   def alerts
     query = { 'expr' => 'ALERTS{alertstate="firing"}', 'eval_time' => "#{MINUTES}m", 'exp_samples' => [] }
     tests = [{ 'interval' => '1m', 'input_series' => series, 'promql_expr_test' => [query] }]
-    file = @daemon.file('test.yaml', { 'rule_files' => ["#{ROOT}/docs/monitoring/alerts.yaml"],
+    file = @daemon.file('test.yaml', { 'rule_files' => ["#{ROOT}/files/monitoring/alerts.yaml"],
                                        'evaluation_interval' => '5m', 'tests' => tests }.to_yaml)
     output, status = Open3.capture2e('promtool', 'test', 'rules', file)
     raise output unless status.success? || output.include?('alertname=')

@@ -51,6 +51,11 @@ RSpec.describe 'the documentation' do
     expect(Dir.glob('{,development/}*.md', base: File.join(root, 'docs')) - listed).to eq %w[README.md]
   end
 
+  it 'shows the files of the production site as they are' do
+    files = %w[manifests/site.pp data/common.yaml].map { |file| text.call("examples/production/#{file}") }
+    expect(text.call('docs/production.md')).to include(*files)
+  end
+
   describe "the README's figures" do
     readme = text.call('README.md')
     performance = text.call('docs/performance.md')

@@ -22,7 +22,7 @@ RSpec.describe "a replica's problems" do
     end
     input = series.map { |name, values| { series: name, values: values } }
     Tempfile.create do |file|
-      File.write(file, JSON.generate({ rule_files: ["#{docs}/monitoring/replica-alerts.yaml"],
+      File.write(file, JSON.generate({ rule_files: ["#{docs}/../files/monitoring/replica-alerts.yaml"],
                                        tests: [{ interval: '1m', input_series: input, promql_expr_test: checks }] }))
       output, status = Open3.capture2e('promtool', 'test', 'rules', file.path)
       expect(status).to be_success, output

@@ -17,6 +17,10 @@ module CommandReference
     "#{parts.compact.join("\n\n")}\n"
   end
 
+  def completion
+    PuppetX::Galera::Cli::Completion.bash(Puppet::Face[:galera, '0.1.0'].usages)
+  end
+
   def section(usage)
     action = usage.action
     options = usage.options.map { |option| ["`#{option.optparse.first}`", option.summary] }

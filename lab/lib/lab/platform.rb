@@ -32,6 +32,7 @@ module Lab
     ALL = [
       new(name: 'debian12', suite: 'bookworm', **DEBIAN),
       new(name: 'debian13', suite: 'trixie', **DEBIAN),
+      new(name: 'forky', suite: 'forky', **DEBIAN, packages: %w[openvox-agent]),
       new(name: 'debian11', suite: 'bullseye', gems: ['puppet:~> 7.0'], **GEM),
       new(name: 'openvox', suite: 'trixie', gems: ['openvox:~> 8.0'], **GEM),
       new(name: 'openvox9', suite: 'trixie', gems: ['openvox:~> 9.0'], **GEM),

@@ -10,7 +10,7 @@ module Lab
     ADDRESS = '127.0.0.1:9090'
     CONFIG = {
       'global' => { 'scrape_interval' => '5s', 'evaluation_interval' => '5s' },
-      'rule_files' => [File.expand_path('../../../docs/monitoring/alerts.yaml', __dir__)],
+      'rule_files' => [File.expand_path('../../../files/monitoring/alerts.yaml', __dir__)],
       'scrape_configs' => [{ 'job_name' => 'orchestrator', 'static_configs' => [{ 'targets' => ['127.0.0.1:8147'] }] }]
     }.freeze
 

@@ -130,7 +130,8 @@ module Lab
     def write_configuration
       dir = Dir.mktmpdir('galera-lab')
       files = { apt: File.join(dir, 'apt.conf'), dpkg: File.join(dir, 'dpkg.cfg') }
-      File.write(files[:apt], APT_CONF)
+      # The host's choice, since its mirror may be a snapshot
+      File.write(files[:apt], APT_CONF + Shell.run('apt-config', 'dump', 'Acquire::Check-Valid-Until'))
       File.write(files[:dpkg], DPKG_CONF)
       files.merge(dir: dir)
     end

@@ -9,11 +9,11 @@ module Lab
     module_function
 
     # It is valid for the name of its file.
-    def issue(path, issuer = nil, key: 'rsa:2048', addresses: [])
+    def issue(path, issuer = nil, key: 'rsa:2048', addresses: [], names: [])
       name = File.basename(path)
       signer = issuer ? ['-CA', "#{issuer}.pem", '-CAkey', "#{issuer}.key"] : []
       Shell.run('openssl', 'req', '-x509', '-newkey', key, '-nodes', '-days', '90', '-subj', "/CN=#{name}",
-                '-addext', ["subjectAltName=DNS:#{name}", *addresses].join(',IP:'),
+                '-addext', ["subjectAltName=DNS:#{[name, *names].join(',DNS:')}", *addresses].join(',IP:'),
                 '-keyout', "#{path}.key", '-out', "#{path}.pem", *signer)
       path
     end

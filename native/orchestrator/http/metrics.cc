@@ -147,6 +147,14 @@ class Health {
                   [](const auto& member) { return member.at("run").is_string() ? "1" : "0"; });
     add_by_member(page, "member_watched", "1 while the member has a watcher.",
                   [](const auto& member) { return member.at("watched") == true ? "1" : "0"; });
+    add_by_member(page, "member_writer", "1 while the member is the writer.", [](const boost::json::value& member) {
+      const auto* role = member.as_object().if_contains("writer");
+      return role != nullptr && (*role == "writer" || *role == "leaving") ? "1" : "0";
+    });
+    add_by_member(page, "member_proxies", "Proxies that send their clients to the member.", [](const boost::json::value& member) {
+      const auto* names = member.as_object().if_contains("proxies");
+      return std::to_string(names != nullptr && names->is_array() ? names->get_array().size() : 0);
+    });
     add_planned_work(page);
     add_figure(page, "member_recv_queue", "Write sets that the member has received and not applied.", "recv_queue");
     add_figure(page, "member_send_queue", "Write sets in the member's send queue.", "send_queue");

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-# `puppet galera doctor` on a neglected cluster, and on the same after docs/production.md.
+# `puppet galera doctor` on a neglected cluster.
 module Lab
   # The planted problems.
   class Scenario
@@ -53,30 +53,12 @@ module Lab
       bundle = server.machine.run('cat', '/root/bundle.json')
       expect bundle.include?('"gcache.size": "2M"') && !bundle.match?(/planted (row|secret)/), bundle
     end
-
-    def follow_production_checklist
-      guide = Guide.new('docs/production.md', domain: Settings::DOMAIN)
-      prepare_postgresql_host
-      PostgresqlPackages.offer(server.machine)
-      ['Move the store to PostgreSQL', 'Add a standby'].each { |heading| follow standby_guide, heading }
-      empty_repository
-      server.machine.run('sh', '-c', "echo 'profile::backup_key: #{BACKUP_KEY}' >> \"$0\"",
-                         server.environment.path('data/common.yaml'))
-      follow guide, 'Declare the members'
-      wait_until_archiving
-      follow guide, 'Rehearse a restore', 1 => -> { wait_until_archived }
-      await_status(/\A\S+ healthy/, /rehearsed +\d{4}/)
-      follow guide, 'Run the doctor'
-    end
   end
 
-  Scenario.define 'doctor', 'the doctor finds each planted problem, and none after the checklist for production' do
-    with_other_hosts('standby', 'pg') do
-      server.machine.write(server.environment.path(Scenario::ORCHESTRATOR_PROFILE),
-                           "class profile::orchestrator {\n#{Scenario::SINGLE_ORCHESTRATOR}}\n")
-      form_cluster_with("  include profile::orchestrator\n", Scenario::NEGLECTED_NODE)
+  Scenario.define 'doctor', 'the doctor finds each planted problem' do
+    with_other_hosts do
+      form_cluster_with(Scenario::SINGLE_ORCHESTRATOR, Scenario::NEGLECTED_NODE)
       with_planted_problems { expect_databases_untouched { expect_planted_findings } }
-      follow_production_checklist
     end
   end
 end

@@ -16,6 +16,7 @@ module Lab
         @site.declare(server.environment, settings: { 'max_connections' => 300 })
         expect_ok run_on(cluster.members)
       end
+      @site_ca = @site.clients[:ca]
       with_proxies do
         start_proxies
         yield @site.replica
@@ -24,8 +25,14 @@ module Lab
       cluster.remove([@site.replica])
     end
 
+    def create_till
+      as_root(member(1), 'CREATE DATABASE till; CREATE TABLE till.payments (id SERIAL PRIMARY KEY); ' \
+                         "CREATE OR REPLACE USER #{BalancedClient::ACCOUNT} REQUIRE SSL; " \
+                         "GRANT INSERT ON till.* TO #{BalancedClient::ACCOUNT}")
+    end
+
     def paying_client(host)
-      BalancedClient.new(host, "--ssl-ca=#{@site.clients[:ca]}", '--ssl-verify-server-cert',
+      BalancedClient.new(host, "--ssl-ca=#{@site_ca}", '--ssl-verify-server-cert',
                          statement: 'INSERT INTO till.payments VALUES ()')
     end
 
@@ -61,8 +68,7 @@ module Lab
 
   Scenario.define 'site-drill', 'a drill, a restart while the repository hangs, and a move: clients see only that' do
     with_production_site do |replica|
-      as_root(member(1), 'CREATE DATABASE till; CREATE TABLE till.payments (id SERIAL PRIMARY KEY); ' \
-                         "GRANT INSERT ON till.* TO #{BalancedClient::ACCOUNT} REQUIRE SSL")
+      create_till
       client = paying_client(proxies.first)
       workload = @site.workload(Random.new(0))
       workload.keep do

@@ -9,7 +9,7 @@ require_relative '../../../puppet_x/galera/resources/parameter_forms'
 Puppet::Functions.create_function(:'galera::checked', Puppet::Functions::InternalFunction) do
   # @param kind What the parameter holds, such as `duration` or `path`.
   # @param name The parameter, or `PARAMETER.KEY` for an entry of a hash.
-  # @return [Any] Its value in the standard spelling, such as `30d` for `30 days`.
+  # @return [Any] Its value in the standard spelling, such as `20M` for `20 MB`. A duration is in seconds.
   dispatch :checked do
     scope_param
     param 'String', :kind

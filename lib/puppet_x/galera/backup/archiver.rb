@@ -45,7 +45,7 @@ module PuppetX
 
         def run
           @spool.clean
-          @report.start
+          @report.start('replicas' => @config.replicas?)
           survey = Logs::Survey.new(@config, @source, @spool, @report)
           @surveys = Logs::Worker.new { @report.attempt(:survey) { survey.call } }
           uploader = Logs::Uploader.new(@config, @source, @spool, @report)

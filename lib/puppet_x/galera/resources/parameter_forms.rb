@@ -1,13 +1,17 @@
 # frozen_string_literal: true
 
+require_relative '../system/duration'
+
 module PuppetX
   module Galera
     # The durations, sizes, paths and URLs that manifests take, for the function galera::checked.
     module ParameterForms
       # For each kind, the Puppet type of its standard spelling, and its description in errors.
       KINDS = {
-        'duration' => ['Galera::Duration',
-                       "a whole number of minutes, hours, days, weeks or years, such as '36h' or '30 days'"],
+        'duration' => ['Integer[1]', "a duration with its unit, such as '90s', '1h30m' or '30 days'"],
+        'delay' => ['Integer[0]', "0, or a duration with its unit, such as '90s' or '1h30m'"],
+        'listen' => ["Variant[Galera::Address, Enum['0.0.0.0', '::']]",
+                     "an address without a port, such as '192.0.2.4', or '0.0.0.0' for all"],
         'rate' => ['Pattern[/\A[1-9]\d*[KMG]\z/]', "a whole number of KB, MB or GB a second, such as '20MB'"],
         'memory' => ['Pattern[/\A[1-9](\d{2,}M|\d*G)\z/]',
                      "a whole number of MB or GB, at least 100 MB, such as '512MB' or '16GB'"],
@@ -32,8 +36,9 @@ module PuppetX
         'hosts' => ['Array[Pattern[/\A(?!\w+:\/\/)[^\s,]+\z/], 1, 8]',
                     "an array of 1 to 8 hosts or socket directories, such as ['pg1', 'pg2:5433'], without URLs"]
       }.freeze
-      # 'M' may mean months, and 'Mb' megabits.
-      DURATION = /\A(\d+) ?(m|(?i:mins?|minutes?|h|hrs?|hours?|d|days?|w|weeks?|y|years?))\z/.freeze
+      # A retention of one year must cover a leap year.
+      YEAR = 366 * 86_400
+      # 'Mb' may mean megabits.
       SIZE = %r{\A(\d+) ?(?![KMG]i?b)((?i:[kmg]))(?i:i?b)?(?:/s)?\z}.freeze
       # Errors do not quote such a value.
       CREDENTIALS = /:.*@|password/i.freeze
@@ -41,21 +46,27 @@ module PuppetX
       # The standard spelling of a value. One that is not understood is left for the type to refuse.
       def self.normalize(kind, value)
         return value.map { |one| normalize(kind, one) } if value.is_a?(Array)
+        return seconds(value) if %w[duration delay].include?(kind) && value
         return value unless value.is_a?(String)
 
         case kind
-        when 'duration' then abbreviate(value, DURATION, &:downcase)
-        when 'rate', 'memory' then abbreviate(value, SIZE, &:upcase)
+        when 'rate', 'memory' then size(value)
         when 'orchestrator' then value.chomp('/')
         else value
         end
       end
 
-      def self.abbreviate(text, pattern)
-        match = pattern.match(text.gsub(/[[:space:]]+/, ' ').strip)
-        match ? yield("#{match[1]}#{match[2].to_s[0]}") : text
+      # A bare number may mean days as well as seconds.
+      def self.seconds(value)
+        text = OptionValues.plain(value)
+        text == '0' ? 0 : Duration.sum(text, year: YEAR) || text
       end
-      private_class_method :abbreviate
+
+      def self.size(text)
+        match = SIZE.match(OptionValues.plain(text))
+        match ? "#{match[1]}#{match[2]}".upcase : text
+      end
+      private_class_method :seconds, :size
     end
   end
 end

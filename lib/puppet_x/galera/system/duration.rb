@@ -4,15 +4,16 @@ require_relative 'option_values'
 
 module PuppetX
   module Galera
-    # Reads the durations of all command lines.
+    # Reads the durations of all command lines and manifests.
     module Duration
+      YEAR = 365 * 86_400
       # 'M' is left out, since it may mean months.
       UNITS = { /\A(s|secs?|seconds?)\z/i => 1, /\A(m|(?i:mins?|minutes?))\z/ => 60, /\A(h|hrs?|hours?)\z/i => 3600,
-                /\A(d|days?)\z/i => 86_400, /\A(w|weeks?)\z/i => 604_800, /\A(y|years?)\z/i => 365 * 86_400 }.freeze
+                /\A(d|days?)\z/i => 86_400, /\A(w|weeks?)\z/i => 604_800, /\A(y|years?)\z/i => YEAR }.freeze
       # Three decimals may be thousands.
       PART = /(\d+(?:\.\d\d?)?) ?([a-z]+) ?/i.freeze
       # 'unlimited' is a century, so that all durations can be added to a time and sent as a number.
-      LONGEST = 100 * 365 * 86_400
+      LONGEST = 100 * YEAR
 
       # +option+ is named in the error.
       def self.seconds(option, text)
@@ -30,16 +31,15 @@ module PuppetX
       end
 
       # nil unless each unit is known, and occurs once
-      def self.sum(text)
+      def self.sum(text, year: YEAR)
         return unless text.match?(/\A#{PART}+\z/o)
 
         parts = text.scan(PART)
         units = parts.filter_map { |part| UNITS.find { |pattern, _| pattern.match?(part[1].to_s) }&.last }.uniq
         return unless units.size == parts.size
 
-        parts.zip(units).sum { |part, unit| (part[0].to_r * unit.to_i).ceil }
+        parts.zip(units).sum { |part, unit| (part[0].to_r * (unit == YEAR ? year : unit.to_i)).ceil }
       end
-      private_class_method :sum
     end
   end
 end

@@ -6,8 +6,8 @@ Puppet::Face.define(:galera, '0.1.0') do
   action(:completion, supports_noop: true, run_on: 'any host that has the module') do
     summary 'Print a script that completes these commands in bash.'
     description <<-TEXT
-      The Tab key then completes actions, options, clusters and members. Save the script again after an upgrade of the
-      module. /etc/bash_completion.d needs the package bash-completion.
+      The Tab key then completes actions, options, clusters and members. An orchestrator's host has the script
+      already, and needs only the package bash-completion. Elsewhere, save it again after an upgrade of the module.
 
       Exit codes: 0 on success, 1 otherwise.
     TEXT
