@@ -42,7 +42,8 @@ module PuppetX
           end
 
           # A server was started with the data at +seqno+ and +gtid+ ([domain, number] or nil), and has logged
-          # everything since. A crash can have cost the log its end.
+          # everything since. A crash can have cost the log its end. A recovered position can have the number 0; the
+          # server then counts on from its log.
           #
           # +numbers+: if it has bootstrapped the cluster, Binlog#earlier_numbers, because it counts on from these.
           def restart(seqno, gtid, numbers: nil)
@@ -50,7 +51,7 @@ module PuppetX
               cut
               @seqno = seqno
             end
-            @gtid = gtid || @gtid
+            @gtid = gtid if gtid && !(@gtid && gtid.last.zero?)
             @numbers = numbers
             @restarted = (:joined unless numbers)
           end
