@@ -17,8 +17,9 @@ module Lab
     VARIANT = %w[--variant=minbase --skip=cleanup/apt/lists].freeze
     BASE = %w[systemd systemd-sysv dbus iproute2 iputils-ping ca-certificates procps].freeze
     REPOSITORY = '/srv/packages'
-    # Where a suite is no longer supported, the mirrors do not have all of its security updates.
-    SOURCES = { 'bullseye' => ['deb http://deb.debian.org/debian bullseye main'] }.freeze
+    # Where a suite is no longer supported, the mirrors do not have all of its security updates. Forky lacks rclone.
+    SOURCES = { 'bullseye' => %w[bullseye], 'forky' => %w[forky trixie] }
+              .transform_values { |all| all.map { |suite| "deb http://deb.debian.org/debian #{suite} main" } }.freeze
     # What gems are fetched with: the host may be behind a proxy with a CA of its own.
     TRUSTED = '/etc/ssl/certs/ca-certificates.crt'
 

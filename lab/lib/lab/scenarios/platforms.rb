@@ -81,3 +81,27 @@ Lab::Scenario.define 'one-of-each', 'members of five platforms form a cluster, r
 ensure
   self.class.spoilt = true # followers are so by files of their own
 end
+
+Lab::Scenario.define 'forky', "Debian's next release: formation, an unattended recovery, a backup and a restore" do
+  empty_repository
+  fresh_cluster(backup_values(Lab::Scenario::ARCHIVING), { 'all' => 'forky' })
+  self.class.spoilt = true
+  expect_ok run_together
+  expect_whole
+  wait_until_archiving
+  planned('backup')
+  ledger = Lab::Ledger.new(cluster.members)
+  ledger.keep do
+    cluster.members.each do |machine|
+      ledger.wait_for_rows(Lab::Scenario::ROWS)
+      machine.shut_down
+    end
+  end
+  boot(*cluster.members)
+  wait_until_restored
+  expect_whole(restarts: 1..1)
+  wait_until_archived
+  uuid = state_uuid
+  planned('restore', '--latest', '--yes')
+  expect_restored(ledger, uuid)
+end

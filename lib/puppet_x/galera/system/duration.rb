@@ -4,7 +4,7 @@ require_relative 'option_values'
 
 module PuppetX
   module Galera
-    # Reads the durations of all command lines and manifests.
+    # Reads the durations of all command lines and manifests. Puppet Server 7 runs it as Ruby 2.6.
     module Duration
       YEAR = 365 * 86_400
       # 'M' is left out, since it may mean months.
@@ -35,7 +35,7 @@ module PuppetX
         return unless text.match?(/\A#{PART}+\z/o)
 
         parts = text.scan(PART)
-        units = parts.filter_map { |part| UNITS.find { |pattern, _| pattern.match?(part[1].to_s) }&.last }.uniq
+        units = parts.map { |part| UNITS.find { |pattern, _| pattern.match?(part[1].to_s) }&.last }.compact.uniq
         return unless units.size == parts.size
 
         parts.zip(units).sum { |part, unit| (part[0].to_r * (unit == YEAR ? year : unit.to_i)).ceil }
