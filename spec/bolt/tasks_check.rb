@@ -60,7 +60,8 @@ RSpec.describe 'OpenBolt' do
   it 'lists the tasks, and takes none of the files in plans/ for a plan' do
     code, out, err = bolt('task', 'show', '--format', 'json')
     expect([code, err]).to eq([0, ''])
-    documented = page.scan(/^\| `(galera::\w+)`/).flatten
+    commands = File.read(File.join(OperatorHost::ROOT, 'docs/commands.md')).scan(/^## (\w+)$/).flatten
+    documented = (commands - %w[completion]).map { |command| "galera::#{command}" }
     expect(JSON.parse(out)['tasks'].map(&:first).grep(/\Agalera/)).to match_array(documented)
     code, out, err = bolt('plan', 'show', '--format', 'json')
     expect([code, err]).to eq([0, ''])
