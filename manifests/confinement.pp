@@ -62,7 +62,7 @@ class galera::confinement {
 
     exec { 'load the AppArmor profile of mariadbd':
       command     => 'apparmor_parser --replace /etc/apparmor.d/mariadbd',
-      onlyif      => 'test -e /etc/apparmor.d/mariadbd && aa-enabled --quiet',
+      onlyif      => 'test -e /etc/apparmor.d/mariadbd && test -n "$(command -v aa-enabled)" && aa-enabled --quiet',
       provider    => shell,
       path        => ['/usr/sbin', '/usr/bin', '/sbin', '/bin'],
       refreshonly => true,

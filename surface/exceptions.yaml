@@ -423,7 +423,7 @@
 
 - releases: [0.1.0]
   change: removed
-  replacement: see docs/inheriting.md; the checker names it, too
+  replacement: the checker names it
   reason: The plans have had no such step since 0.2.0.
   names:
     - plan galera::cluster action add_role

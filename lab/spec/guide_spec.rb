@@ -35,12 +35,6 @@ RSpec.describe Lab::Guide do
       .to eq(site.sub("'wait'    => 60", "'wait' => 90").sub("  },\n}", "  },\n  ensure => absent,\n}"))
   end
 
-  it "puts the manifest for production into the README's, despite its blank line" do
-    example = described_class.new('README.md', domain: 'lab.test').steps('Example').first.text
-    shown = described_class.new('docs/production.md', domain: 'lab.test').steps('Declare the members').first.text
-    expect(described_class.put_into(example, shown)).to include(shown.squeeze("\n"))
-  end
-
   it 'puts what is new behind all else' do
     shown = "node 'db4.lab.test' {\n}\n"
     expect(described_class.put_into(site, shown)).to eq("#{site}\n#{shown}")

@@ -82,6 +82,7 @@ types = {
   'Service_name' => [%w[mariadb mariadb@1], ['mariadb.service', '', '../evil', 'a b']],
   'Shared' => [[{ 'seqno' => -1, 'invocation' => nil }], [{ 'seqno' => -2, 'invocation' => nil }, 1]],
   'Sst_account' => [[account], [account.merge('sealed' => ''), { 'account' => 'a' }]],
+  'Site' => [[{ 'cluster' => 'c', 'monitors' => [] }], [{ 'cluster' => 'c' }]],
   'Sst_method' => [%w[rsync mariabackup], %w[mysqldump xtrabackup]],
   'Sst_order' => [[order], [order.merge('version' => 0), order.merge('readers' => [])]],
   'Sst_state' => [[state], [state.merge('synced' => nil)]]

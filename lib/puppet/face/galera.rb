@@ -180,7 +180,8 @@ Puppet::Face.define(:galera, '0.1.0') do
 
       An excluded member that comes back is a member again after its next agent run, if it meets the conditions for
       joining. Until then, the cluster is not bootstrapped while anything answers at its address. If that address now
-      belongs to another machine, use --forget.
+      belongs to another machine, use --forget. If the member had the cluster's keys, that also changes them, and
+      all members restart in turn.
 
       Exit codes: 0 if the decision was accepted or only shown, 1 if it was refused.
     TEXT

@@ -362,7 +362,7 @@ RSpec.describe 'start-mariadbd' do
   describe 'when the fence allows only a join' do
     before do
       File.write(path('run/join-only'), 'start-1')
-      File.write(path('gvwstate.dat'), "bootstrap: 0\nmember: a 0\n")
+      File.write(path('gvwstate.dat'), "view_id: 3 a 5\nbootstrap: 0\nmember: a 0\n")
     end
 
     it 'does not let Galera restore the last component in that start' do

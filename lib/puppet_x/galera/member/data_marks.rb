@@ -18,7 +18,7 @@ module PuppetX
     #   galera-rejected        Galera has found the data inconsistent; holds the Gate::Verdict once that is known
     #   galera-unsaved         tables that do not replicate were too large to be saved at a start
     #
-    # docs/recovery.md lists the states. The scripts in files/ use the same rules.
+    # docs/development/member.md lists the states. The scripts in files/ use the same rules.
     class DataMarks
       READY = 'galera-ready'
       NEEDS_TRANSFER = 'galera-needs-transfer'

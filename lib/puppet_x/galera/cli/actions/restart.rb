@@ -8,7 +8,8 @@ Puppet::Face.define(:galera, '0.1.0') do
     arguments '<cluster> [<member>]'
     description <<-TEXT
       Each member is drained and restarted; the next one waits until it is Synced and takes clients again. If a member
-      does not come back, no other one is restarted until it does. The command is refused unless all members serve.
+      does not come back, no other one is restarted until it does. The command is refused unless all are Synced,
+      and the others can take over each member's duties.
       The writer goes last.
 
       Exit codes: 0 if the work has finished or was only shown, 1 if it was refused, 2 if a member has failed or is not
