@@ -48,8 +48,9 @@ class galera (
 
   # In the catalog itself: a run with a cached catalog must not fail because the server is down.
   $programs = [
-    'guard-datadir', 'guard-events', 'start-mariadbd', 'fit-datadir', 'mark-datadir', 'find-mariadbd', 'openssl-for-sst',
-    'order-donors', 'fit-memory', 'root-sql', 'guard-replica', 'record-version', 'before-debian-start', 'run-recovery',
+    'default-datadir', 'guard-datadir', 'guard-events', 'start-mariadbd', 'fit-datadir', 'mark-datadir', 'find-mariadbd',
+    'openssl-for-sst', 'order-donors', 'fit-memory', 'root-sql', 'guard-replica', 'record-version', 'before-debian-start',
+    'run-recovery',
   ]
   $programs.each |$program| {
     file { "${libexec_directory}/${program}":

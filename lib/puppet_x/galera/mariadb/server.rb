@@ -119,7 +119,7 @@ module PuppetX
       end
 
       def datadir
-        configured('datadir') || Datadir::DEFAULT
+        configured('datadir') || (@built_in_datadir ||= built_in_datadir)
       end
 
       # The file of the transaction coordinator; nil for the default.
@@ -131,7 +131,7 @@ module PuppetX
 
       # The file in which it says what goes on; nil where that is the journal, or not known.
       def error_log
-        ErrorLog.path(options)
+        ErrorLog.path(["--datadir=#{datadir}", *options])
       rescue Unreadable
         nil
       end
@@ -147,6 +147,12 @@ module PuppetX
       end
 
       private
+
+      # See files/default-datadir.
+      def built_in_datadir
+        other = '/var/lib/mariadb'
+        File.directory?(other) && Command.run('grep', '-qaF', other, command.program).ok? ? other : Datadir::DEFAULT
+      end
 
       # A server that was killed leaves its socket behind, and who waits for the next one asks many times.
       def left_alone?
