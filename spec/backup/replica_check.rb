@@ -37,6 +37,7 @@ RSpec.describe 'a replica of a real cluster' do
     demotion.call('d2', %w[db1]) { write('DO 0') }
     write('INSERT INTO orders VALUES (2)')
     expect { replica.command('promote', yes: true) }.to raise_error(/has taken writes since its demotion/)
+    replica.follow
     demotion.call('d3', %w[db1]) { write('DO 0') }
     guard = sites::Guard.new(member.config)
     replica.command('promote', yes: true)

@@ -30,7 +30,7 @@ RSpec.describe '--noop' do
       [:compare, [cluster], { timeout: '0' }, /compare their rows\n#{dry_run}/],
       [:completion, [], {}, /^complete /],
       [:copy_store, [], { keep: '2' }, /all but the newest 2 copies there\n#{dry_run}/],
-      [:demote, [cluster], { yes: true }, /uploads its last position.*\n#{dry_run}/],
+      [:demote, [cluster], { yes: true }, /uploads its last position.*\nWARNING: no replica .*\n#{dry_run}/],
       [:doctor, [cluster], {}, /check themselves\n#{dry_run}/],
       [:emergency_join, [line], {}, dry_run],
       [:emergency_start, [], { prepare: true }, dry_run],
@@ -171,7 +171,8 @@ RSpec.describe '--noop' do
   # spec/backup/replica_check.rb has the real preview.
   define_method(:fake_replica) do
     replica = galera::Replica
-    host = instance_double(replica::Host, '[]': nil, due: nil, repository: double(location: '/srv/backups'))
+    host = instance_double(replica::Host, '[]': nil, due: nil, promoted?: false, drill?: false,
+                                          repository: double(location: '/srv/backups'))
     allow(replica::Host).to receive(:load).and_return(host)
     allow(replica::Promotion).to receive(:new).and_return(instance_double(replica::Promotion, preview: []))
   end

@@ -11,7 +11,7 @@ module CheckCases
   # A member's codes that need no row in docs/duties.md
   WITHOUT_LIMITS = {
     'its server is not Synced' => %w[member_down member_needs_agent member_stopped_by_hand member_waiting start_failing
-                                     start_fenced transfer_failing work_stalled],
+                                     member_starting start_fenced transfer_failing work_stalled],
     'nothing is known against it' => %w[clients_unproven member_silent no_watcher watcher_denied],
     'all members may have it' => %w[client_certificate_expired member_behind writes_stalled],
     'proxies or a drain take its clients' => %w[client_port_unreachable health_port_failing member_withdrawn
