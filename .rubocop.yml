@@ -7,6 +7,7 @@ AllCops:
     - 'build/**/*'
     - 'pkg/**/*'
     - 'vendor/**/*'
+    - 'examples/production/Puppetfile' # for r10k
     - 'lab/el9-imitation/*.spec' # for rpmbuild
 
 Layout/LineLength:

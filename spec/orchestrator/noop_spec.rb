@@ -172,7 +172,7 @@ RSpec.describe '--noop' do
   define_method(:fake_replica) do
     replica = galera::Replica
     host = instance_double(replica::Host, '[]': nil, due: nil, promoted?: false, drill?: false,
-                                          repository: double(location: '/srv/backups'))
+                                          config: double(service: 'none'), records: double(place: '/srv/backups'))
     allow(replica::Host).to receive(:load).and_return(host)
     allow(replica::Promotion).to receive(:new).and_return(instance_double(replica::Promotion, preview: []))
   end

@@ -35,9 +35,12 @@ module Lab
 
     private
 
-    # The clock starts when the power returns.
+    # The clock starts when the power returns. A cut takes so long that the other members would catch up, and need no
+    # transfer, so their servers stop first.
     def power_cut
+      others = (@machines - [writer]).map { |machine| server_pid(machine) }
       @writes.commit_batch
+      Process.kill(:STOP, *others)
       Machine.cut(@machines)
       @since = Shell.now
       Shell.in_parallel(@machines) { |machine| boot(machine) }
@@ -70,6 +73,10 @@ module Lab
     def writer
       name = @writes.writer
       @machines.find { |machine| machine.name == name }
+    end
+
+    def server_pid(machine)
+      Integer(Shell.run('pgrep', '--ns', machine.leader.to_s, '--nslist', 'pid', '--exact', 'mariadbd'))
     end
 
     def kill(machine)

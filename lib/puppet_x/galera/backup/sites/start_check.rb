@@ -53,7 +53,10 @@ module PuppetX
 
           # One that an earlier start has used counts only after a failed check: a replica may have been promoted since.
           def new_override?
-            File.zero?(@override) && Durable.write(@override, "used\n").then { true }
+            return false unless File.zero?(@override)
+
+            Durable.write(@override, "used\n")
+            true
           end
 
           def passed?(config, seconds)
