@@ -63,16 +63,17 @@ RSpec.describe 'the documentation' do
     seconds = ->(page, label) { row.call(page, label).grep(/\A[\d.]+ s\z/).map(&:to_f) }
     sentences = readme.tr("\n", ' ')
 
-    { 'recover unattended after all machines' => 'the machines go down',
-      'recover unattended after all database servers' => 'all database servers are killed',
-      'form a new cluster' => 'new members form a cluster' }.each do |repeated, measured|
-      it "are those of docs/performance.md: #{repeated}" do
-        expect(seconds.call(readme, repeated)).to eq seconds.call(performance, measured).values_at(0, 1)
+    power_cuts = ['power cut of all, 100 MB', 'power cut of all, 1 GB']
+
+    [*power_cuts, 'the writer is killed', 'the writer reboots'].each do |outage|
+      it "are those of docs/performance.md: #{outage}" do
+        expect(row.call(readme, outage)).to eq row.call(performance, outage)
       end
     end
 
-    it 'round the time of a recovery' do
-      expect(sentences[/about (\d+) seconds/, 1].to_i).to eq seconds.call(performance, 'the machines go down')[0].round
+    it 'round the time without writes after a power cut' do
+      range = power_cuts.map { |outage| seconds.call(performance, outage)[0].round }.minmax
+      expect(sentences).to include("[#{range.join(' to ')} seconds]")
     end
 
     it 'have what clients notice of planned work' do
