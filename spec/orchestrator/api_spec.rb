@@ -149,6 +149,13 @@ RSpec.describe 'docs/orchestrator.openapi.yaml' do
     expect(ask('GET', "#{cluster}/overview", 200)).to include('cluster' => 'desk 1', 'health' => 'healthy')
     ask('GET', "#{cluster}/overview?max_age_ms=x", 400)
 
+    # A replica reports.
+    report = ->(title) { { admission: @daemon.admission('db1', "#{title}/replicas", 'Galera::Replica'), status: {} } }
+    ask('POST', "#{cluster}/replicas", 200, identity: @member, body: report.call('desk 1'))
+    ask('POST', "#{cluster}/replicas", 400, identity: @member, body: '{')
+    ask('POST', "#{cluster}/replicas", 403, identity: @member, body: report.call('none'))
+    ask('POST', '/plan/v1/clusters/none/replicas', 404, identity: @member, body: report.call('none'))
+
     # Operators look.
     expect(ask('GET', '/plan/v1/clusters', 200)['clusters'].map { |one| one['title'] }).to eq(['desk 1'])
     at_rest(cluster)
