@@ -24,10 +24,22 @@ module Lab
       File.join(Settings.project_dir, 'lab/environment')
     end
 
+    # The contents of examples/production by path, with the lab's domain
+    def self.production_example
+      %w[hiera.yaml manifests/site.pp data/common.yaml].to_h do |file|
+        text = File.read(File.join(Settings.project_dir, 'examples/production', file))
+        [file, text.gsub('example.com', Settings::DOMAIN)]
+      end
+    end
+
+    def write_files(contents)
+      contents.each { |file, text| @machine.write(path(file), text) }
+    end
+
     # Puts the files there. What is said in `values` of lab::... stands; the rest is the usual catalog for a cluster,
     # and no machine differs.
     def write(values)
-      FileUtils.rm_rf(File.join(@machine.disk, path('data/nodes')))
+      FileUtils.rm_rf(%w[data/nodes data/secrets.yaml].map { |name| File.join(@machine.disk, path(name)) })
       Dir.glob('**/*', base: self.class.source_dir).each do |file|
         source = File.join(self.class.source_dir, file)
         @machine.write(path(file), File.binread(source)) if File.file?(source)

@@ -26,10 +26,10 @@ module Lab
       section.to_enum(:scan, BLOCK).map { Step.new(**Regexp.last_match.named_captures.transform_keys(&:to_sym)) }
     end
 
-    # The lines of a console block.
+    # The commands of a console block. An indented line continues the one before it.
     def self.commands(text)
-      text.lines.map do |line|
-        where, command = line.chomp.match(/\A(\S+)[#$] (.+)\z/)&.captures
+      text.split(/^(?=\S)/).map do |line|
+        where, command = line.chomp.match(/\A(\S+)[#$] (.+)\z/m)&.captures
         raise Error, "no prompt says where this is typed: #{line}" unless command
 
         Command.new(where: where, line: command)

@@ -1,14 +1,16 @@
 # frozen_string_literal: true
 
+require_relative 'example_setup'
 require_relative 'pair'
-require_relative 'production_setup'
 
 module Lab
   # Draws outages or pairs. Each depends only on the seed and its number, and so do its cluster's settings.
   class OutagePlan
     OUTAGES_PER_SETUP = 5
 
-    def initialize(seed, platforms = {})
+    # `production`: the class of the pairs' setup
+    def initialize(seed, platforms = {}, production: ExampleSetup)
+      @production = production
       @seed = seed
       @platforms = platforms
     end
@@ -24,7 +26,7 @@ module Lab
     end
 
     def pairs(numbers, names = Pair.shuffled(random('pairs')))
-      setup = ProductionSetup.new(@platforms)
+      setup = @production.new(@platforms)
       numbers.map { |number| Pair.new(number, setup, names.rotate(number - 1).first) }
     end
 

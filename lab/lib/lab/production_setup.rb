@@ -5,7 +5,7 @@ require_relative 'site_certificate'
 
 module Lab
   # A cluster with all that production has: two proxies, TLS for clients, backups with binary logs, a fence, a replica,
-  # and the sizes of machines with 4 GB of memory.
+  # and the sizes of machines with 4 GB of memory. It is declared by parameters, as release 0.5.0 needs it.
   class ProductionSetup < OutageSetup
     BACKUP = { 'key' => 'the lab encrypts its backups with this', 'repository' => Settings::REPOSITORY,
                'binlogs' => true, 'replicas' => true, 'fenced' => true }.freeze
@@ -62,7 +62,8 @@ module Lab
 
     def renew_certificate
       addresses = [*names, *proxy_names, replica.name].map { |name| Settings.address(name) }
-      own = SiteCertificate.issue(Settings.path('proxy1.lab.test'), authority, addresses: addresses)
+      own = SiteCertificate.issue(Settings.path('proxy1.lab.test'), authority,
+                                  addresses: addresses, names: [Settings.certname('proxy2'), replica.certname])
       SiteCertificate.install([*servers, replica], own)
     end
 

@@ -147,6 +147,14 @@ module Lab
       machine.run('mariadb', input: File.read(File.join(Environment.source_dir, Environment::SNAPSHOT)))
     end
 
+    def remove_module_and_machine(machine)
+      guide = Guide.new('docs/files.md', domain: Settings::DOMAIN)
+      ["Delete the module's files", 'Remove the module from a member'].each { |heading| follow(guide, heading) }
+      machine.run('systemctl', 'start', Settings::MARIADB_UNIT)
+      expect as_root(machine, 'SELECT @@wsrep_on') == '0', 'its server is not independent'
+      cluster.remove([machine])
+    end
+
     # Of this version, with other plans and programs.
     def copy_other_release
       Dir.mktmpdir { |dir| copy_release(release_with_other_plans(Release.find.version, dir)) }
@@ -180,7 +188,7 @@ Lab::Scenario.define 'how-to', 'docs/how-to.md to the letter, section by section
   keep_ledger do |ledger|
     happens = {
       'Add a member' => { 0 => -> { cluster.renew(%w[db4], instead_of: [], installed: true) } },
-      'Take a member out' => { after: -> { cluster.remove([member(4)]) } },
+      'Take a member out' => { after: -> { remove_module_and_machine(member(4)) } },
       'Upgrade this module' => { 0 => -> { copy_other_release } },
       'Recover after an outage of all members' => { 0 => -> { outage_and_return(ledger, cluster.members) },
                                                     1 => -> { outage_and_return(ledger, [member(1), member(2)]) } },

@@ -9,12 +9,8 @@ module Lab
     private
 
     def deploy_production_example
-      %w[hiera.yaml manifests/site.pp data/common.yaml].each do |file|
-        text = File.read(File.join(Settings.project_dir, 'examples/production', file))
-        server.machine.write(server.environment.path(file), text.gsub('example.com', Settings::DOMAIN))
-      end
       secrets = { 'secrets::postgresql_password' => POSTGRESQL_PASSWORD, 'secrets::backup_key' => BACKUP_KEY }
-      server.machine.write(server.environment.path('data/secrets.yaml'), secrets.to_yaml)
+      server.environment.write_files(Environment.production_example.merge('data/secrets.yaml' => secrets.to_yaml))
     end
 
     # Returns the file of the site's CA.
