@@ -140,6 +140,23 @@ RSpec.describe 'The clients of two proxies' do
     end
   end
 
+  it 'get a handover although one of their slow transactions is always open' do
+    clients = Array.new(6) do |number|
+      Thread.new(connect(first)) do |session|
+        commits = []
+        while ask(session, "BEGIN; REPLACE t VALUES (#{10 + number}); SELECT 1")
+          commits << ask(session, "DO SLEEP(#{1.2 + (0.05 * number)}); COMMIT; SELECT 1")
+        end
+        commits
+      end
+    end
+    request_handover
+    writer_behind(*addresses, among: others)
+    expect(clients.flat_map(&:value).uniq).to eq(['1'])
+  ensure
+    clients.each(&:kill)
+  end
+
   [60, 70].each do |length|
     it "keep a transaction through a handover if their proxy's name has #{length} characters" do
       File.write('/etc/hosts', "127.0.0.1 localhost\n#{first} #{'.example.com'.rjust(length, 'x')}\n#{second} proxy2\n")
