@@ -9,13 +9,17 @@
 namespace plan::watch {
 namespace {
 
-constexpr std::chrono::milliseconds kLongWork{1000};
+constexpr std::chrono::seconds kLongWork{1};
 constexpr std::chrono::milliseconds kSlowStatement{250};
 constexpr std::chrono::milliseconds kCalmTime{1500};
 // After an abandoned attempt, the next few aim at the pause between two steps of a job. Then the handover waits for
 // the end of that job, since each attempt delays new connections.
 constexpr int kAimedAttempts = 3;
 constexpr std::chrono::milliseconds kEndOfJob{10'000};
+// Long work of this many sessions is an application's usual load, which may never pause. The first attempts then wait
+// only for work that they could not outlast.
+constexpr int kSessionsOfUsualLoad = 3;
+constexpr std::chrono::seconds kVeryLongWork{2};
 constexpr std::chrono::milliseconds kUntilBusyOnes{300};
 constexpr std::chrono::milliseconds kClosingSlice{150};
 constexpr std::chrono::milliseconds kInnodbRefresh{110};  // of INNODB_TRX, if nobody has read it for so long
@@ -109,14 +113,27 @@ std::optional<WriterSessions::Entries> WriterSessions::list() {
   return entries;
 }
 
+// The kind of work that the session has been doing for `limit`, or null
+const char* WriterSessions::work_beyond(std::chrono::seconds limit, std::int64_t id, const Entry& entry,
+                                        const Figures& locks, const Figures& ages) const {
+  const bool lasts = entry.time >= limit;
+  if (lasts && !entry.sleeps) return "statement";
+  if (ages.contains(id) && (lasts || ages.at(id) > limit.count())) return "transaction";
+  const bool has_named_lock = locked_since_.contains(id) && transactions_read_ >= locked_since_.at(id) + limit;
+  return (lasts && locks.contains(id)) || has_named_lock ? "lock" : nullptr;
+}
+
 bool WriterSessions::is_calm() {
-  if (std::exchange(closing_since_, std::nullopt)) ++abandoned_attempts_;
+  if (std::exchange(closing_since_, std::nullopt)) {
+    ++abandoned_attempts_;
+    usual_since_ = Clock::now();
+  }
   auto locks = read_locks();
   auto ages = read_figures(kTransactionAges);
   const auto entries = list();
   const auto now = transactions_read_ = Clock::now();
   if (!locks || !ages || !entries) {
-    calm_since_ = now;
+    calm_since_ = usual_since_ = now;
     return false;
   }
   std::erase_if(locked_since_,
@@ -128,13 +145,9 @@ bool WriterSessions::is_calm() {
   std::vector<AwaitedSession> awaited;
   std::set<std::int64_t> beginning;
   for (const auto& [id, entry] : *entries) {
-    const bool lasts = entry.time >= kLongWork;
-    const char* work = nullptr;
-    if ((lasts && locks->contains(id)) || (locked_since_.contains(id) && now >= locked_since_[id] + kLongWork))
-      work = "lock";
-    if (ages->contains(id) && (lasts || ages->at(id) >= 2)) work = "transaction";
-    if (lasts && !entry.sleeps) work = "statement";
-    if (work != nullptr) slow_.insert(id);
+    const char* work = work_beyond(kLongWork, id, entry, *locks, *ages);
+    if (work != nullptr && slow_.insert(id).second) ++slow_sessions_seen_;
+    if (work_beyond(kVeryLongWork, id, entry, *locks, *ages) != nullptr) usual_since_ = now;
     if (work != nullptr && awaited.size() < kMaxAwaited) awaited.push_back({id, entry.account, work});
     if ((!entry.sleeps && entry.time >= kSlowStatement) || (ages->contains(id) && ages->at(id) > 0))
       beginning.insert(id);
@@ -145,9 +158,15 @@ bool WriterSessions::is_calm() {
     awaited_ = std::move(awaited);
   }
   const bool aims = has_just_ended && abandoned_attempts_ > 0 && abandoned_attempts_ <= kAimedAttempts;
-  if (!aims && now < calm_since_ + (abandoned_attempts_ == 0 ? kCalmTime : kEndOfJob)) return false;
+  if (slow_sessions_seen_ >= kSessionsOfUsualLoad && abandoned_attempts_ <= kAimedAttempts &&
+      now >= usual_since_ + kEndOfJob) {
+    slow_.clear();  // two groups in a row would take too long
+  } else if (aims || now >= calm_since_ + (abandoned_attempts_ == 0 ? kCalmTime : kEndOfJob)) {
+    slow_.merge(beginning);
+  } else {
+    return false;
+  }
   awaited_.clear();
-  slow_.merge(beginning);
   return true;
 }
 

@@ -29,7 +29,7 @@ class WriterSessions {
   void add_proxies(const std::set<std::string>& addresses) { proxies_.insert(addresses.begin(), addresses.end()); }
 
   // Call these repeatedly. Each returns false if the server does not answer.
-  bool is_calm();  // no session has had long work for a moment
+  bool is_calm();  // no session has had long work for a moment, or such work is the usual load
   // True when none is left. If the handover `can_be_abandoned`, sessions that may cause that are closed first, so that
   // it does not close the others in vain.
   bool close_idle(bool can_be_abandoned);
@@ -56,6 +56,8 @@ class WriterSessions {
   std::chrono::milliseconds select_for_closing(Entries& entries, bool slow_first);
   std::optional<Figures> read_figures(const char* query);
   std::optional<Figures> read_locks();
+  [[nodiscard]] const char* work_beyond(std::chrono::seconds limit, std::int64_t id, const Entry& entry,
+                                        const Figures& locks, const Figures& ages) const;
   void close_round(const ClientSockets& sockets, Entries& held, const Figures& transactions,
                    std::chrono::milliseconds idle);
 
@@ -67,10 +69,11 @@ class WriterSessions {
   std::map<std::string, std::set<std::string>> resolved_;
   std::map<std::string, std::string> proxy_names_;  // by address
   std::set<std::int64_t> slow_;                     // sessions that have had long work, or may just begin some
-  int abandoned_attempts_ = 0;
+  int abandoned_attempts_ = 0, slow_sessions_seen_ = 0;
   bool had_long_work_ = false, closes_slow_ = false;
   bool sees_locks_ = true;
   Clock::time_point calm_since_ = Clock::now(), transactions_read_{};
+  Clock::time_point usual_since_ = Clock::now();  // the last very long work, or abandoned attempt
   std::optional<Clock::time_point> closing_since_;
   std::map<std::int64_t, Clock::time_point> locked_since_;
   std::vector<AwaitedSession> awaited_;
