@@ -143,16 +143,16 @@ RSpec.describe 'The clients of two proxies' do
   it 'get a handover although one of their slow transactions is always open' do
     clients = Array.new(6) do |number|
       Thread.new(connect(first)) do |session|
-        commits = []
-        while ask(session, "BEGIN; REPLACE t VALUES (#{10 + number}); SELECT 1")
-          commits << ask(session, "DO SLEEP(#{1.2 + (0.05 * number)}); COMMIT; SELECT 1")
+        (100 + number).step(by: 6).take_while do |id|
+          begun = ask(session, "BEGIN; INSERT t VALUES (#{id}) RETURNING 1")
+          begun.tap { ask(session, "DO SLEEP(#{1.2 + (0.05 * number)}); COMMIT; SELECT 1") }
         end
-        commits
       end
     end
     request_handover
     writer_behind(*addresses, among: others)
-    expect(clients.flat_map(&:value).uniq).to eq(['1'])
+    begun = clients.flat_map(&:value)
+    expect(ask(connect(second), 'SELECT COUNT(*) FROM t WHERE id >= 100')).to eq(begun.size.to_s)
   ensure
     clients.each(&:kill)
   end
