@@ -29,13 +29,6 @@ module Lab
       door&.close
     end
 
-    # One that is under way starts a server again that somebody stops.
-    def wait_for_agent_runs
-      Shell.wait_until('the agent runs that watchers started', seconds: PAGE_SECONDS) do
-        cluster.members.none? { |machine| machine.try('systemctl', 'is-active', '--quiet', AGENT_RUN).ok? }
-      end
-    end
-
     def expect_shown(browser, health, *texts)
       browser.await("a cluster that is #{health}", PAGE_SECONDS) { browser.text('#cluster-health').include?(health) }
       texts.each { |text| browser.see(text) }
@@ -55,7 +48,7 @@ Lab::Scenario.define 'page', 'the page while a cluster forms, loses a member, st
     boot(member(3))
     expect_shown(browser, 'healthy')
 
-    wait_for_agent_runs
+    wait_for_watchers_runs_to_end
     cluster.members.each { |machine| stop_database(machine) }
     expect_shown(browser, 'down', "puppet galera start #{Lab::Settings::CLUSTER}")
     server.machine.run('puppet', 'galera', 'start', Lab::Settings::CLUSTER)

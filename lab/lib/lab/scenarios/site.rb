@@ -27,6 +27,7 @@ module Lab
       end
     end
 
+    # A run that is under way would start a server that the scenario stops.
     def wait_for_watchers_runs_to_end
       Shell.wait_until("the watchers' runs to end", seconds: REPAIR_SECONDS, every: 0.5) do
         cluster.members.none? { |machine| machine.try('systemctl', 'is-active', '--quiet', AGENT_RUN).ok? }

@@ -13,6 +13,7 @@ module Lab
     end
 
     def stop_for_full_transfers(*numbers)
+      wait_for_watchers_runs_to_end
       numbers.each { |number| stop_database(member(number)) }.each do |number|
         member(number).run('sh', '-c', 'rm /var/lib/mysql/grastate.dat && systemctl start --no-block mariadb')
       end
