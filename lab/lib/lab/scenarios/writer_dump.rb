@@ -17,7 +17,7 @@ module Lab
     # The pause before this line of the dump gives the watchers time to interfere.
     def expect_dump_to_load(machine, dump, pause_before:)
       note "loading the table on #{machine.name}, with a pause before #{pause_before}"
-      slowed = dump.sub(/^.*#{pause_before}/) { |line| "DO SLEEP(1.5);\n#{line}" }
+      slowed = dump.sub(/^.*#{pause_before}/) { |line| "DO SLEEP(3);\n#{line}" }
       expect slowed != dump, "the dump has no #{pause_before}"
       load = machine.try('timeout', 30, 'mariadb', 'mysql', input: slowed)
       expect load.ok?, "the load ended with #{load.status}: #{load.err}"
@@ -47,6 +47,11 @@ module Lab
     note "the dump is another cluster's"
     foreign = dump.sub(/\(1,\d+,'[^']*'/, "(1,1000,'stranger'")
     expect foreign != dump, 'the dump has no row of a writer'
+    expect_dump_to_load(loader, foreign, pause_before: 'ENABLE KEYS')
+    await_settled_writer
+
+    note "a second load outlasts the watchers' pause for the first"
+    expect_dump_to_load(loader, dump, pause_before: 'CREATE TABLE')
     expect_dump_to_load(loader, foreign, pause_before: 'ENABLE KEYS')
     await_settled_writer
     expect_whole
