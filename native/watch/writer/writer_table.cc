@@ -34,6 +34,7 @@ constexpr const char* kRead =
 constexpr const char* kIsNew =
     "SELECT 1 FROM information_schema.TABLES WHERE TABLE_SCHEMA = 'mysql' AND TABLE_NAME = 'galera_writer'"
     " AND TIMESTAMPDIFF(SECOND, CREATE_TIME, NOW()) BETWEEN 0 AND 2";
+constexpr std::chrono::seconds kNewTableAge{2};  // as in that query
 constexpr const char* kLocalWrites =
     "SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_STATUS"
     " WHERE VARIABLE_NAME IN ('wsrep_open_transactions', 'wsrep_replicated') ORDER BY VARIABLE_NAME";
@@ -119,7 +120,12 @@ SqlResult WriterTable::run(const std::string& statements) {
 Result<WriterRow> WriterTable::read() {
   auto row = select_row();
   if (!row) return row;
-  if (Clock::now() >= no_use_before_ && was_replaced(*row)) no_use_before_ = Clock::now() + kLoadTime;
+  if (was_replaced(*row)) {
+    no_use_before_ = Clock::now() + kLoadTime;
+  } else if (Clock::now() < no_use_before_ && !run(kIsNew).rows.empty()) {
+    // The load may have created the table long after it dropped it.
+    no_use_before_ = std::max(no_use_before_, Clock::now() + kLoadTime - kNewTableAge);
+  }
   last_row_ = *row;
   if (Clock::now() < no_use_before_) return Error{"writer.sql", "the table has just been dropped or replaced"};
   return row;
