@@ -113,10 +113,12 @@ Lab::Scenario.define 'replica-takes-transfer', 'a replica resumes after a restar
     expect_store_of old
 
     await_end_of_work
-    preview = planned('rebuild', replica.certname, '--yes')
+    Lab::Shell.wait_until("the preview to name the replica, after the watcher's next probe", seconds: 30) do
+      galera('rebuild', Lab::Settings::CLUSTER, replica.certname).out.include?('is a replica of another server')
+    end
+    planned('rebuild', replica.certname, '--yes')
     expect sell(old, 2), 'the old server takes no writes'
     expect !server_journal(replica).split('SST received').last.include?('Slave SQL thread init'), 'it replicated again'
-    expect preview.include?('is a replica of another server'), "the preview says: #{preview}"
     expect_replica_stopped
     replica.run('systemctl', 'restart', Lab::Settings::MARIADB_UNIT)
     expect_replica_stopped
