@@ -33,7 +33,7 @@ RSpec.describe 'a replica after a power cut' do
   attr_reader :cluster, :replica
 
   # The server counts a statement when it begins. Without a counter, the cut follows the round at once.
-  def cut_at(counter, count)
+  def cut_at(counter, count, &crash)
     return replica.follow.then { replica.cut } unless counter
 
     value = "(SELECT VARIABLE_VALUE + 0 FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME = '#{counter}')"
@@ -41,9 +41,17 @@ RSpec.describe 'a replica after a power cut' do
       session.query("SET @wanted = #{value} + #{count}")
       replica.with_service do
         session.query("WHILE #{value} < @wanted DO DO SLEEP(0.005); END WHILE")
-        replica.cut
+        crash ? crash.call : replica.cut
       end
     end
+  end
+
+  it 'seeds again if only the server crashes during DDL, and cannot recover' do
+    cluster.sql('ALTER TABLE sums FORCE;' * 50)
+    cluster.archive(['db1'])
+    cut_at('Com_alter_table', 2) { system('systemctl', 'kill', 'replica', exception: true) }
+    File.write("#{LoopbackReplica::DISK}/data/ib_logfile0", 'damaged', 0)
+    expect([system('systemctl', 'start', 'replica'), replica.follow]).to eq([false, []])
   end
 
   seeds.each do |seed|

@@ -22,12 +22,15 @@ class LoopbackReplica
       'stop replica') ! runs || kill "$(cat /run/replica.pid)"; flock /run/replica.lock true ;;
       'kill replica') ! runs || kill -9 "$(cat /run/replica.pid)"; flock /run/replica.lock true ;;
       'enable replica') ;;
+      'is-failed replica') test -e /run/replica.failed ;;
       'restart replica') $0 stop replica; $0 start replica ;;
       'start replica')
         if runs || [ -e #{REPLICA::Host::BARRIER} ]; then exit; fi
         exec 9>/run/replica.lock && flock 9
         setsid env $(cat #{ENVIRONMENT_FILE} 2>/dev/null) $server >>/tmp/replica.log 2>&1 </dev/null &
         echo $! >/run/replica.pid
+        rm -f /run/replica.failed
+        trap '[ $? = 0 ] || touch /run/replica.failed' EXIT
         until mariadb-admin --no-defaults --skip-ssl --socket=#{SOCKET} ping >/dev/null 2>&1; do kill -0 $! && sleep 0.2 || exit 1; done ;;
       *) exit 1 ;;
     esac

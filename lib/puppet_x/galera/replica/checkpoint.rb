@@ -21,13 +21,18 @@ module PuppetX
 
         # Returns the Bookmark, or nil if the server has none. Needs no repository.
         def call
-          find_doubts
-          @database.session { |session| settle(session) }
+          # InnoDB's recovery can fail for good after a crash during DDL, such as a swap of two tables.
+          is_broken = @host['exposed'] && @database.failed?
+          @host.doubt(Host::INTERRUPTED, keep: false) if is_broken
+          judge_interruption if !is_broken && @host.interrupted?
+          find_local_writes
+          @database.session { |session| settle(session) } unless is_broken
         end
 
         # The same, in the replay's session: if the replay has dropped our account, a new session restarts the server.
         def after_replay(session)
-          find_doubts
+          judge_interruption if @host.interrupted?
+          find_local_writes
           settle(session)
         end
 
@@ -37,8 +42,7 @@ module PuppetX
 
         private
 
-        def find_doubts
-          judge_interruption if @host.interrupted?
+        def find_local_writes
           write = @local_writes.rows
           @host.doubt("it was changed locally, by #{write}", keep: true, follows: true) if write
           @host.activity.update('local_change' => @local_writes.definition)

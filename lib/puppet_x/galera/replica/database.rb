@@ -74,6 +74,10 @@ module PuppetX
           systemctl('restart')
         end
 
+        def failed?
+          Unit.new(@config.service).control('is-failed').ok?
+        end
+
         def answers?
           result = ping
           result.ok? || Client.denied?(result)

@@ -78,8 +78,9 @@ module PuppetX
           error = @activity['error']
           down = seeded? && !@host.database.answers?
           runs = Lock.held?('service')
+          repair = "#{journal(@host.config.service)}; if its data is damaged, run 'puppet galera replica seed --yes'"
           [(problem('service_down', 'galera-replica is not running', journal('galera-replica')) unless runs),
-           (problem('server_down', 'the database server does not answer', journal(@host.config.service)) if down),
+           (problem('server_down', 'the database server does not answer', repair) if down),
            (problem('round_failed', error['text'], error['next'] || journal('galera-replica')) if error)]
         end
 
