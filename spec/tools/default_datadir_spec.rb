@@ -3,9 +3,10 @@
 require 'open3'
 
 # The real script, with an empty /var/lib and a fake program that only contains its built-in directory.
+# It is not in spec/unit, because the chroot of tools/test-on allows no user namespace.
 RSpec.describe 'default-datadir' do
   def default_datadir(built_in:, existing:)
-    script = File.expand_path('../../../files/default-datadir', __dir__)
+    script = File.expand_path('../../files/default-datadir', __dir__)
     setup = 'mount -t tmpfs none /var/lib; cd /var/lib; printf "\\0/var/lib/%s/\\0" "$1" >fake; mkdir $2; sh "$0"'
     Open3.capture2e({ 'GALERA_MARIADBD' => '/var/lib/fake' }, 'unshare', '--map-root-user', '--mount',
                     'sh', '-ec', setup, script, built_in, existing).first.chomp
