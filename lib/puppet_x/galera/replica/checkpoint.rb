@@ -21,18 +21,15 @@ module PuppetX
 
         # Returns the Bookmark, or nil if the server has none. Needs no repository.
         def call
-          # InnoDB's recovery can fail for good after a crash during DDL, such as a swap of two tables.
-          is_broken = @host['exposed'] && @database.failed?
-          @host.doubt(Host::INTERRUPTED, keep: false) if is_broken
-          judge_interruption if !is_broken && @host.interrupted?
-          find_local_writes
-          @database.session { |session| settle(session) } unless is_broken
+          return give_up_data if @host['exposed'] && @database.failed?
+
+          find_doubts
+          @database.session { |session| settle(session) }
         end
 
         # The same, in the replay's session: if the replay has dropped our account, a new session restarts the server.
         def after_replay(session)
-          judge_interruption if @host.interrupted?
-          find_local_writes
+          find_doubts
           settle(session)
         end
 
@@ -41,6 +38,18 @@ module PuppetX
         end
 
         private
+
+        # InnoDB's recovery can fail for good after a crash during DDL, such as a swap of two tables.
+        def give_up_data
+          @host.doubt(Host::INTERRUPTED, keep: false)
+          find_local_writes
+          nil
+        end
+
+        def find_doubts
+          judge_interruption if @host.interrupted?
+          find_local_writes
+        end
 
         def find_local_writes
           write = @local_writes.rows
