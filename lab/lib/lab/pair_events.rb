@@ -33,8 +33,9 @@ module Lab
 
     # The module may refuse a command, or put off a change.
     module PlannedWork
+      # It needs no agent run, so no condition explains a timeout.
       def switchover
-        command('switchover')
+        complaints[:switchover] = ['it has not finished in time'] if command('switchover').status == 2
       end
 
       def rolling_restart
