@@ -27,8 +27,7 @@ module Lab
       balances: 'SELECT id, balance FROM app.accounts',
       batches: 'SELECT batch, COUNT(*) FROM app.items GROUP BY batch',
       orders: WorkloadOrders::QUERY,
-      columns: 'SHOW COLUMNS FROM app.archive',
-      checksums: "CHECKSUM TABLE #{TABLES.join(', ')}"
+      columns: 'SHOW COLUMNS FROM app.archive'
     }.freeze
 
     attr_reader :history
@@ -117,12 +116,20 @@ module Lab
     def contents(machine)
       found = session(machine) do |sql|
         sql.query('SET SESSION wsrep_sync_wait = 15')
-        QUERIES.transform_values { |query| sql.query(query) }
+        QUERIES.transform_values { |query| sql.query(query) }.merge(checksums: checksums(sql))
       end
       numbers = found.slice(:balances, :batches).transform_values { |rows| rows.to_h { |row| row.map(&:to_i) } }
       WorkloadHistory::Contents.new(transactions: found[:transactions].flatten.map(&:to_i), **numbers,
                                     orders: found[:orders].map { |row| row.join(' ') }.sort,
-                                    columns: found[:columns].map(&:first), checksums: found[:checksums].to_h)
+                                    columns: found[:columns].map(&:first), checksums: found[:checksums])
+    end
+
+    # For the same orders, CHECKSUM TABLE differs between MariaDB 10.11 and 11.8.
+    def checksums(sql)
+      TABLES.to_h do |table|
+        values = sql.query("SHOW COLUMNS FROM #{table}").map { |column, *| "QUOTE(`#{column}`)" }
+        [table, sql.query("SELECT SUM(CRC32(CONCAT_WS(',', #{values.join(', ')}))) FROM #{table}")]
+      end
     end
 
     def session(machine)
