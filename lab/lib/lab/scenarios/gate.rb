@@ -25,7 +25,13 @@ module Lab
       found = machine.run('mariadb', '--no-defaults', socket, '--batch', '--skip-column-names', '-e', query).strip
       expect found == answer, "the copy on #{machine.name} has #{found}, not #{answer}"
       machine.run(*machine.puppet, 'galera', 'open_copy', '--close')
+      remove_kept_copies(machine)
+    end
+
+    # Without the sync, a power cut in the next scenario would bring them back.
+    def remove_kept_copies(machine)
       machine.run('rm', '-r', *kept_copies_of(machine))
+      machine.sync
     end
 
     def expect_gate_rows(count)
