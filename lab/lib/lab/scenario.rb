@@ -170,6 +170,7 @@ module Lab
     # ones, with or without `manual_runs`, or marks its cluster as spoilt.
     def running_values
       return unless as_wanted? && ClusterTable.new(cluster).complaints.empty?
+      return if cluster.members.any? { |machine| kept_copies_of(machine).any? }
 
       manual = member(1).try('pgrep', '-f', 'galera-watch.* --no-agent-runs').ok?
       self.class.runs_with || (manual ? Environment::MANUAL_RUNS : {})
@@ -188,6 +189,10 @@ module Lab
     end
 
     # The members that the scenario speaks of, of the platforms that were chosen, as a scenario left them that passed.
+    def kept_copies_of(machine)
+      Dir.glob('var/lib/mysql.diverged-*', base: machine.disk).map { |path| "/#{path}" }
+    end
+
     def as_wanted?
       !self.class.spoilt && cluster.members.map(&:name) == Settings.member_names(size) && cluster.as_chosen?
     end

@@ -14,10 +14,6 @@ module Lab
       machine.run('mariadb', '--batch', '--skip-column-names', '-e', "SET wsrep_sync_wait = 15; #{statements}").strip
     end
 
-    def kept_copies_of(machine)
-      Dir.glob('var/lib/mysql.diverged-*', base: machine.disk).map { |path| "/#{path}" }
-    end
-
     # The status names the only copy, and a private server on it gives this answer. The copy is removed afterwards.
     def expect_in_kept_copy(machine, answer, query = COUNT_ORDERS)
       await_status(/#{machine.name}\S* keeps .*mysql\.diverged-/)
@@ -25,13 +21,7 @@ module Lab
       found = machine.run('mariadb', '--no-defaults', socket, '--batch', '--skip-column-names', '-e', query).strip
       expect found == answer, "the copy on #{machine.name} has #{found}, not #{answer}"
       machine.run(*machine.puppet, 'galera', 'open_copy', '--close')
-      remove_kept_copies(machine)
-    end
-
-    # Without the sync, a power cut in the next scenario would bring them back.
-    def remove_kept_copies(machine)
       machine.run('rm', '-r', *kept_copies_of(machine))
-      machine.sync
     end
 
     def expect_gate_rows(count)

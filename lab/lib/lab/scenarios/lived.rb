@@ -63,7 +63,7 @@ module Lab
       copies = Dir.glob(File.join(machine.disk, 'var/lib/mysql.diverged-*/lab/orders.ibd'))
       expect copies.length == 1, "#{machine.name} has #{copies.length} copies of its old data"
       wait_for_status('mysql.diverged-')
-      remove_kept_copies(machine)
+      machine.run('sh', '-c', 'rm -r /var/lib/mysql.diverged-*')
     end
 
     def back_up_and_drop
