@@ -188,11 +188,11 @@ module Lab
       saved.save if fresh
     end
 
-    # The members that the scenario speaks of, of the platforms that were chosen, as a scenario left them that passed.
     def kept_copies_of(machine)
       Dir.glob('var/lib/mysql.diverged-*', base: machine.disk).map { |path| "/#{path}" }
     end
 
+    # The members that the scenario speaks of, of the platforms that were chosen, as a scenario left them that passed.
     def as_wanted?
       !self.class.spoilt && cluster.members.map(&:name) == Settings.member_names(size) && cluster.as_chosen?
     end

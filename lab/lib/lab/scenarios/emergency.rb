@@ -71,7 +71,7 @@ module Lab
     end
 
     def kept_copy?(machine)
-      Dir.glob('var/lib/mysql.diverged-*', base: machine.disk).any?
+      kept_copies_of(machine).any?
     end
   end
 end
