@@ -78,8 +78,36 @@ RSpec.describe 'The sizes that galera_observe reports' do
     ['--innodb_buffer_pool_size_max=4G', *ours] => true, [*ours, '--innodb_buffer_pool_size=1G'] => true,
     [*ours, '--wsrep_node_name=own'] => true }.each do |options, stays|
     it "#{stays ? 'stay' : 'give way'} with #{options.join(' ')}" do
+      sizes
+      FileUtils.touch("#{directory}/galera.cnf")
       allow(server).to receive(:options).and_return(options)
       expect(sizes).to eq(stays ? chosen : {})
+    end
+  end
+
+  context "with a user's size, before the option file exists" do
+    def fake_print_defaults(file)
+      File.readlines(file, chomp: true).grep(/=|\A!/).flat_map do |line|
+        line.start_with?('!') ? fake_print_defaults(line.split.last) : "--#{line}"
+      end
+    end
+
+    before do
+      File.write("#{directory}/first", "!includedir #{directory}\n")
+      allow(server).to receive(:options).and_return(['--innodb_buffer_pool_size=1G'])
+      allow(server.command).to receive_messages(first_files: ["#{directory}/first"], arguments: [], group_id: nil)
+      allow(server.command).to receive(:options) { |given| fake_print_defaults(given.first.split('=').last) }
+    end
+
+    { 'a.cnf' => false, 'z.cnf' => true }.each do |name, stays|
+      it "#{stays ? 'stay' : 'give way'} if it is in #{name}" do
+        File.write("#{directory}/#{name}", "[mysqld]\ninnodb_buffer_pool_size=1G\n")
+        expect(sizes).to eq(stays ? chosen : {})
+      end
+    end
+
+    it 'give way if the order of the files is unknown' do
+      expect(sizes(config_file: "#{directory}/missing/galera.cnf")).to eq({})
     end
   end
 end

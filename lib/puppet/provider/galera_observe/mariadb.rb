@@ -139,7 +139,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
   def sizes(seen, config_file)
     chosen = PuppetX::Galera::Tuning::ChosenSizes.new(state.path, server)
     record_sizes(chosen, seen, config_file) if seen['installed'] && config_file && !resource.noop?
-    chosen.for_option_file
+    chosen.for_option_file(config_file)
   end
 
   # A full disk must not keep the member from reporting.

@@ -40,10 +40,11 @@ module PuppetX
 
       # All options that it would be started with, of its files and its unit, in their order; or the failed
       # Command::Result. Facts are gathered on every node: one that has nothing to do with MariaDB asks nobody.
-      def options
+      # +given+: arguments to use instead of the unit's.
+      def options(given = nil)
         return [] unless ServerProgram.installed? || File.directory?(MEMBER_STATE)
 
-        front, others = arguments.partition { |argument| argument.match?(IN_FRONT) }
+        front, others = (given || arguments).partition { |argument| argument.match?(IN_FRONT) }
         result = run(*front, '--print-defaults', last: others)
         result.ok? ? result.out.lines.last.to_s.strip.split(/\s+(?=--)/) : result
       end

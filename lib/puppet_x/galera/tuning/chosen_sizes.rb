@@ -3,6 +3,7 @@
 require_relative '../mariadb/datadir'
 require_relative '../mariadb/option'
 require_relative '../system/durable'
+require_relative 'draft'
 require_relative 'sizes'
 
 module PuppetX
@@ -43,10 +44,14 @@ module PuppetX
         end
 
         # For the plan's option file, which must not override a file that the server reads before it.
-        def for_option_file
-          options = @server.options
+        # Given its path, the result is the same before and after that file is written.
+        def for_option_file(path = nil)
+          sizes = recorded.slice(*SHORTEST.keys)
+          return sizes if sizes.none? { |name, _| set_by_user?(name) }
+
+          options = (future_options(path) if path && !File.exist?(path)) || @server.options
           earlier = options.first(options.rindex { |option| option.start_with?(LANDMARK) } || options.size)
-          recorded.slice(*SHORTEST.keys).reject { |name, _| set_by_user?(name, earlier) }
+          sizes.reject { |name, _| set_by_user?(name, earlier) }
         end
 
         # The prefix `loose_` distinguishes the plan's line from a user's with the same value.
@@ -59,6 +64,15 @@ module PuppetX
         end
 
         private
+
+        # The server's options once that file exists. nil if they are unknown, as on a full disk.
+        def future_options(path)
+          options = Draft.new(path, "[galera]\n#{LANDMARK.delete_prefix('--')}new\n", command: @server.command).options
+          options if options.is_a?(Array)
+        rescue SystemCallError => e
+          Puppet.debug("cannot determine which option files come before #{path}: #{e.message}")
+          nil
+        end
 
         def record(sizes)
           Durable.write(@file, sizes.map { |name, value| "#{name}=#{value}\n" }.join)

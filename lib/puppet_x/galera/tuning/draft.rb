@@ -8,7 +8,7 @@ require_relative 'help'
 module PuppetX
   module Galera
     module Tuning
-      # The server's configuration with other content in one option file, as a copy that only `mariadbd --help` reads.
+      # The server's configuration with other content in one option file, as a copy with which no server starts.
       #
       # The copy lies in a hidden directory beside that file, where security modules let mariadbd read, and where no
       # `!includedir` finds it. Only files that include others are copied, with their owner and mode.
@@ -32,6 +32,14 @@ module PuppetX
           front, others = @command.arguments.grep_v(CHOOSES_FILES).partition { |one| one.start_with?('--defaults-') }
           loads = plugins.map { |library| "--plugin-load-add=#{library}" }
           Help.new(@command.run("--defaults-file=#{first_file}", *front, last: others + loads + ServerCommand::HELP))
+        ensure
+          FileUtils.rm_rf(@directory)
+        end
+
+        # As ServerCommand#options.
+        def options
+          prepare
+          @command.options(["--defaults-file=#{first_file}", *@command.arguments.grep_v(CHOOSES_FILES)])
         ensure
           FileUtils.rm_rf(@directory)
         end
