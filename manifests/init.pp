@@ -66,7 +66,7 @@ class galera (
     * => $directory,
   }
 
-  ['rsync', 'mariadb-backup'].each |$program| {
+  ['rsync', 'mariadb-backup', 'mbstream'].each |$program| {
     file { "${libexec_directory}/sst/${program}":
       ensure  => file,
       owner   => 'root',
