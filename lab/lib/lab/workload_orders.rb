@@ -20,6 +20,8 @@ module Lab
       CREATE TRIGGER audited AFTER INSERT ON orders FOR EACH ROW INSERT INTO audit (id) VALUES (NEW.id);
       INSERT INTO stock SELECT seq, 0 FROM seq_1_to_1000
     SQL
+    # Older servers with a binary log crash when such transactions conflict (MDEV-33589). The doctor warns of that.
+    NUMBER = '/*M!100529 NEXTVAL(numbers) + */ 0'
     QUERY = (TABLES - ['stock']).map { |table| "SELECT '#{table}', id FROM app.#{table}" }.join(' UNION ALL ')
 
     module_function
@@ -36,7 +38,7 @@ module Lab
         DELETE FROM orders WHERE member = '#{member}'
         DELETE FROM pages WHERE url = '/#{member}'
         DELETE FROM logins WHERE name = '#{member}'
-        INSERT INTO orders (uuid, id, member, number) VALUES (@order := UUID(), #{id}, '#{member}', NEXTVAL(numbers))
+        INSERT INTO orders (uuid, id, member, number) VALUES (@order := UUID(), #{id}, '#{member}', #{NUMBER})
       SQL
     end
 

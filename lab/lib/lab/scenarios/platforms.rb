@@ -63,6 +63,23 @@ end
   end
 end
 
+Lab::Scenario.define 'transfer-on-debian11', 'MariaDB 10.5 rejoins by IST with TLS; the doctor finds its sequences' do
+  parameters = { 'wsrep_sst_method' => 'mariabackup', 'override_options' => { 'mysqld' => { 'log_bin' => 'bin' } } }
+  fresh_cluster(Lab::Scenario::BY_BACKUP.merge('member_parameters' => parameters), { 'all' => 'debian11' })
+  expect_ok run_together
+  expect_replication(ssl: true)
+  member(3).run('systemctl', 'stop', 'mariadb')
+  as_root(member(1), 'CREATE DATABASE bills; CREATE SEQUENCE bills.numbers NOCACHE')
+  member(3).run('systemctl', 'start', 'mariadb')
+  transfers = member(3).run('journalctl').scan(/mariabackup (\w+) completed on joiner/).flatten
+  expect transfers.last == 'IST', "db3 has joined by #{transfers}"
+  await_status(/\A\S+ healthy/)
+  report = planned('doctor', exit_code: 2)
+  expect report.match?(/\[sequences\] db1.*`numbers`/), report
+ensure
+  self.class.spoilt = true
+end
+
 # All but Debian 11: MariaDB 10.8 and newer cannot take all data from its 10.5. The newer ones follow, because
 # MariaDB reads the data of an older release, but not of a newer one.
 Lab::Scenario.define 'one-of-each', 'members of five platforms form a cluster, run again, and recover from an outage' do

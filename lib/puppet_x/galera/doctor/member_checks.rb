@@ -18,7 +18,9 @@ module PuppetX
     module Doctor
       # The doctor's job on a member: what its watcher cannot see. Each check returns pairs of a problem and its fix.
       class MemberChecks
-        CHECKS = %w[ports weight engines primary_keys room sizes appliers transfers upgrade puppet_key].freeze
+        CHECKS = %w[ports weight engines primary_keys sequences room sizes appliers transfers upgrade puppet_key].freeze
+        # The first version of each series with the fix of MDEV-33589. The series in between never got it.
+        SAFE_SEQUENCES = [[10, 5, 29], [10, 6, 22], [10, 11, 12], [11, 4, 6], [11, 8, 2]].freeze
         # The watcher drops a status file of more than 16 KiB.
         MAX_BYTES = 600
         MAX_LIST_BYTES = 3000
@@ -95,6 +97,15 @@ module PuppetX
         def primary_keys
           listed(@tables.without_key, 'tables without a primary key',
                  'add one to each (docs/production.md#prepare-the-tables)')
+        end
+
+        def sequences
+          version = status.version.to_s.scan(/\d+/).first(3).map(&:to_i)
+          fixed = SAFE_SEQUENCES.find { |one| (one.first(2) <=> version.first(2)) != -1 }
+          return [] unless fixed && (version <=> fixed) == -1 && facts['log_bin'] == 'ON'
+
+          listed(@tables.sequences, 'sequences that can crash this version of MariaDB in a write conflict',
+                 "upgrade to MariaDB #{fixed.join('.')} or later; until then, write through one member")
         end
 
         def listed(names, what, fix)

@@ -11,6 +11,7 @@ module PuppetX
         KEY = Comparison::Catalog::KEY
         WHERE = Comparison::Catalog::IN_SCHEMAS
         ENGINES = "SELECT #{KEY}, ENGINE FROM information_schema.TABLES #{WHERE} AND TABLE_TYPE <> 'SEQUENCE'"
+        SEQUENCES = "SELECT #{KEY} FROM information_schema.TABLES #{WHERE} AND TABLE_TYPE = 'SEQUENCE'"
         # Also a unique index without NULLs, which MariaDB uses as the primary key. A join would take quadratic time.
         WITH_KEY = "SELECT #{KEY} FROM information_schema.COLUMNS #{WHERE} AND COLUMN_KEY = 'PRI'"
         TIMEOUT = 600
@@ -25,6 +26,10 @@ module PuppetX
 
         def without_key
           names(keys_of('InnoDB') - query(WITH_KEY).flatten)
+        end
+
+        def sequences
+          names(query(SEQUENCES).flatten)
         end
 
         private

@@ -36,6 +36,15 @@ RSpec.describe PuppetX::Galera::Doctor::MemberChecks do
     end
   end
 
+  { %w[10.5.23-MariaDB-0+deb11u1-log ON] => ['10.5.29'], %w[10.5.23 OFF] => [], %w[10.5.29 ON] => [],
+    %w[10.11.6 ON] => ['10.11.12'], %w[11.2.6 ON] => ['11.4.6'], %w[12.0.2 ON] => [] }.each do |(version, log), fixed|
+    it "advises #{fixed.first || 'nothing'} for sequences on #{version} with log_bin #{log}" do
+      allow(tables).to receive(:sequences).and_return(['numbers'])
+      allow(PuppetX::Galera::Doctor::Facts).to receive(:of).and_return('log_bin' => log)
+      expect(result(version: version)['findings'].map { |one| one['next'][/[\d.]+/] }).to eq(fixed)
+    end
+  end
+
   it 'lists a check that fails as not checked, and goes on' do
     allow(tables).to receive(:unreplicated).and_raise(Puppet::Error, 'no answer')
     allow(tables).to receive(:without_key).and_return(['t'])
