@@ -100,7 +100,7 @@ module PuppetX
         end
 
         def sequences
-          version = status.version.to_s.scan(/\d+/).first(3).map(&:to_i)
+          version = status.version.to_s.split('.').first(3).map(&:to_i)
           fixed = SAFE_SEQUENCES.find { |one| (one.first(2) <=> version.first(2)) != -1 }
           return [] unless fixed && (version <=> fixed) == -1 && facts['log_bin'] == 'ON'
 
