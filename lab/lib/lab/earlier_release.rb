@@ -24,7 +24,8 @@ module Lab
     def build(commit, project, directory)
       unfinished = "#{directory}.unfinished-#{Process.pid}"
       source = "#{unfinished}/source"
-      Shell.step("release #{commit}: built (once; some minutes)") do
+      Shell.say("release #{commit}: building (once; up to half an hour). GALERA_LAB_EARLIER can name its archive.")
+      Shell.step("release #{commit}: built") do
         Shell.run('git', 'clone', '--quiet', '--no-checkout', project, source)
         Shell.run('git', '-C', source, 'checkout', '--quiet', '--detach', commit)
         Shell.run(File.join(source, 'tools/build-release'), '--output', unfinished)
