@@ -104,8 +104,9 @@ module PuppetX
           fixed = SAFE_SEQUENCES.find { |one| (one.first(2) <=> version.first(2)) != -1 }
           return [] unless fixed && (version <=> fixed) == -1 && facts['log_bin'] == 'ON'
 
-          listed(@tables.sequences, 'sequences that can crash this version of MariaDB in a write conflict',
-                 "upgrade to MariaDB #{fixed.join('.')} or later; until then, write through one member")
+          found = listed(@tables.sequences, 'sequences that can crash this version of MariaDB in a write conflict',
+                         "upgrade to MariaDB #{fixed.join('.')} or later; until then, write through one member")
+          found.map { |one| one.first(2) } # the status file has no room for a third full list
         end
 
         def listed(names, what, fix)
