@@ -30,6 +30,7 @@ RSpec.describe FullTests do
     expect(out.string).to include("1 passed on a, which is not the current commit\n1 passed on b\n")
 
     expect(tests.tap(&:forget).report).to be false
+    expect(out.string).to end_with("0 passed, 0 failed, 2 not run\n")
   end
 
   it 'cleans up after a failure, tries again, and reports that as flaky' do

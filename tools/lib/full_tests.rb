@@ -45,7 +45,8 @@ class FullTests
     results.map { |one| one.values_at('verdict', 'commit') }.tally.each do |(verdict, commit), count|
       @out.puts "#{count} #{verdict} on #{commit}#{', which is not the current commit' unless commit == @commit}"
     end
-    @out.puts "#{results.size} passed, #{remaining.size} failed"
+    not_run, failed = remaining.partition { |command| result(command).empty? }
+    @out.puts "#{results.size} passed, #{failed.size} failed#{", #{not_run.size} not run" if not_run.any?}"
     remaining.empty?
   end
 
