@@ -155,3 +155,25 @@ Lab::Scenario.define 'power-cut-of-the-server', "the orchestrator's host loses p
   expect cluster_variables == reported, "the store had #{reported} and has #{cluster_variables}"
   expect_second_run_changes_nothing
 end
+
+Lab::Scenario.define 'power-cut-in-table-swaps', 'power fails while RENAME swaps two tables: the cluster recovers' do
+  formed_cluster(Lab::Scenario::BY_BACKUP)
+  as_root(member(1), 'USE shop; CREATE TABLE a (id SERIAL PRIMARY KEY); CREATE TABLE b LIKE a')
+  swap = 'RENAME TABLE a TO c, b TO a, c TO b; INSERT INTO a VALUES (NULL);'
+  rows = 'SELECT (SELECT COUNT(*) FROM shop.a) + (SELECT COUNT(*) FROM shop.b)'
+  [[member(3)], cluster.members].cycle(3) do |victims|
+    keep_ledger do |ledger|
+      wanted = as_root(member(1), rows).to_i + 50
+      member(1).run('systemd-run', '--collect', '--unit=swaps', 'sh', '-c', "yes '#{swap}' | mariadb --force shop")
+      Lab::Shell.wait_until('50 swaps', seconds: 120) { Lab::Status.query(member(1), rows).to_i >= wanted }
+      cut(*victims)
+      member(1).run('systemctl', 'stop', 'swaps') if victims.one?
+      boot(*victims)
+      expect_back_by_itself(ledger, restarts: 0..1)
+      found = asked_of_all('SELECT COUNT(*) FROM shop.a UNION ALL SELECT COUNT(*) FROM shop.b')
+      expect found.values.uniq.one? && as_root(member(1), rows).to_i >= wanted, "of #{wanted} rows, there are #{found}"
+    end
+  end
+ensure
+  self.class.spoilt = true
+end

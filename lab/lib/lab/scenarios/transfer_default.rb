@@ -65,4 +65,39 @@ module Lab
     self.class.spoilt = true
     declare
   end
+
+  Scenario.define 'transfer-by-fallback', 'one of the first members has its own packages: all use rsync' do
+    self.from_nothing = true
+    fresh_cluster
+    declare_node(Scenario::DEFAULT_MEMBER + <<~PUPPET)
+      node '#{member(3).certname}' {
+        class { 'galera::member': cluster => 'cluster_1', packages => ['mariadb-server', 'mariadb-client'] }
+      }
+    PUPPET
+    expect_ok run_together
+    expect_everywhere 'SELECT @@wsrep_sst_method', /\Arsync\z/
+    complete_address_lists
+    expect_quiet_runs
+  ensure
+    self.class.spoilt = true
+    declare
+  end
+
+  # With MariaDB's own sst-initial-timeout, the joiner gives up after 300 seconds.
+  Scenario.define 'transfer-after-long-wait', 'no donor is free for 330 seconds: the joiner waits, and then joins' do
+    formed_cluster(Scenario::BY_BACKUP)
+    keep_ledger do |ledger|
+      [1, 2].each { |number| as_root(member(number), 'SET GLOBAL wsrep_desync = ON') }
+      stop_for_full_transfers(3)
+      await_journal(member(3), Settings::MARIADB_UNIT, /Shifting OPEN -> PRIMARY(?!.*-> CLOSED)/m)
+      pid = member(3).run('pidof', 'mariadbd').strip
+      Shell.wait_until('the joiner to be 330 seconds old', seconds: 400, every: 5) do
+        Integer(member(3).run('ps', '-o', 'etimes=', pid)) >= 330
+      end
+      expect !component(member(3)), 'db3 has not waited for a donor'
+      [1, 2].each { |number| as_root(member(number), 'SET GLOBAL wsrep_desync = OFF') }
+      expect_back_by_itself(ledger, restarts: 0..0)
+      expect member(3).run('pidof', 'mariadbd').strip == pid, 'db3 has needed another start'
+    end
+  end
 end
