@@ -19,7 +19,8 @@ RSpec.describe 'a repository of a released version' do
     '0.4.0' => usual.merge('long-term' => { 'backup' => '20261229T030807Z' }, 'seqno-39' => { 'until_seqno' => 39 },
                            'skip-71' => { 'latest' => true, 'skip' => '71' }),
     '0.5.0' => usual.merge('first' => { 'backup' => '20261231T101928Z' }, 'seqno-65' => { 'until_seqno' => 65 },
-                           'skip-101' => { 'latest' => true, 'skip' => '101' })
+                           'skip-101' => { 'latest' => true, 'skip' => '101' }),
+    '0.6.0' => JSON.parse(File.read('spec/fixtures/backups/0.6.0/requests.json'))
   }
 
   after { FileUtils.rm_rf(['/srv/released', '/var/lib/restored']) }
@@ -40,21 +41,30 @@ RSpec.describe 'a repository of a released version' do
     end
   end
 
-  describe 'with the second site of 0.5.0' do
-    let(:fixture) { File.expand_path('../fixtures/backups/0.5.0', __dir__) }
+  shared_context 'with a second site' do |version|
+    let(:fixture) { File.expand_path("../fixtures/backups/#{version}", __dir__) }
     let(:marks) { backup::Sites::Marks.new('nightly', spools: '/srv/released/moved/members/db1') }
     let(:guard) { backup::Sites::Guard.new(config, marks) }
 
     before { FileUtils.cp_r(fixture, '/srv/released') }
 
-    def add_records(stage)
-      FileUtils.cp_r("#{fixture}/moved/#{stage}/sites", '/srv/released/cluster_1')
+    after do
+      @replica&.remove
+      FileUtils.rm_f('/srv/backups')
     end
 
-    def start_released_replica
-      LoopbackReplica.new.tap do |replica|
+    def add_records(stage)
+      FileUtils.cp_r("#{fixture}/moved/#{stage}/sites", '/srv/released/cluster_1')
+      FileUtils.cp_r(Dir["#{fixture}/moved/#{stage}/members"], '/srv/released/moved')
+    end
+
+    # Later stages have the drill's data.
+    def start_released_replica(stage = 'replica')
+      folder = "/srv/released/#{stage}"
+      FileUtils.cp(%W[#{fixture}/drill/data.tar.zst #{fixture}/replica/_replica.json], folder) unless stage == 'replica'
+      @replica = LoopbackReplica.new.tap do |replica|
         File.symlink('/srv/released', '/srv/backups')
-        replica.start_from("#{fixture}/replica")
+        replica.start_from(folder)
       end
     end
 
@@ -62,6 +72,20 @@ RSpec.describe 'a repository of a released version' do
       found = replica.sql(File.read("#{fixture}/checksums.sql"))
       expect(found).to eq(File.read("#{fixture}/expected-#{name}.tsv").chomp)
     end
+
+    it 'lets a demoted member start while no replica is promoted' do
+      add_records('demoted')
+      expect { guard.fence.pass }.to change { guard.fields['site'] }.from('demoted').to(nil)
+    end
+
+    it 'starts no member after the promotion' do
+      add_records('promoted')
+      expect { guard.fence.pass }.to raise_error(/the replica db4 was promoted/)
+    end
+  end
+
+  describe 'with the second site of 0.5.0' do
+    include_context 'with a second site', '0.5.0'
 
     it 'continues the replica without a seed, and promotes it after the demotion' do
       replica = start_released_replica
@@ -76,19 +100,44 @@ RSpec.describe 'a repository of a released version' do
       expect { guard.fence.pass }.to raise_error(/the replica db4 was promoted/)
       FileUtils.cp("#{fixture}/moved/promoted/state.json", LoopbackReplica::REPLICA::Host::DIRECTORY)
       expect(replica.command('status')).to include('state' => 'promoted', 'position' => '102')
-    ensure
-      replica&.remove
-      FileUtils.rm_f('/srv/backups')
     end
+  end
 
-    it 'lets a demoted member start while no replica is promoted' do
+  describe 'with the second site of 0.6.0' do
+    include_context 'with a second site', '0.6.0'
+
+    it "continues the replica without a seed, and promotes it with the members' settings and its own" do
+      replica = start_released_replica
+      expect_rows(replica, 'replica')
+      Dir['/srv/released/cluster_1/backups/*/data.*'].each { |file| File.write(file, 'no seed can read this', 100) }
+      replica.follow
       add_records('demoted')
-      expect { guard.fence.pass }.to change { guard.fields['site'] }.from('demoted').to(nil)
+      replica.command('promote', yes: true)
+      expect_rows(replica, 'latest')
+      expect(replica.sql('SELECT @@max_connections, @@global.wait_timeout')).to eq("300\t600")
     end
 
-    it 'starts no member after the promotion' do
+    it 'keeps an open drill' do
+      replica = start_released_replica('drill/open')
+      expect(replica.follow).to include('in_drill')
+      expect_rows(replica, 'drill')
+    end
+
+    it 'keeps a promotion' do
       add_records('promoted')
-      expect { guard.fence.pass }.to raise_error(/the replica db4 was promoted/)
+      expect(start_released_replica('moved/promoted').command('status')).to include('state' => 'promoted')
+    end
+
+    it 'seeds after a drill, and keeps no copy' do
+      expect_rows(start_released_replica('drill/ended').tap(&:follow), 'latest')
+      expect(Dir.glob('data.*', base: LoopbackReplica::DISK)).to eq([])
+    end
+
+    it 'lets the members start after an undone promotion, seeds, and keeps a copy' do
+      add_records('undone')
+      expect { guard.fence.pass }.not_to raise_error
+      expect_rows(start_released_replica('moved/undone').tap(&:follow), 'latest')
+      expect(Dir.glob('data.*', base: LoopbackReplica::DISK).size).to eq(1)
     end
   end
 end

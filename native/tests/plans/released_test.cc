@@ -85,8 +85,8 @@ class Released : public testing::Test {
       const auto text = text_of(folder_of(state) / ("db" + std::to_string(i + 1) + ".json"));
       found_.push_back(found_in(text));
       MemberNode::Host host{.domain = "lab.test", .state = text, .title = title_in(text)};
-      const bool mariabackup = state.starts_with("51c0743a/");
-      if (mariabackup) host.certificate = text_of(folder_of("51c0743a") / ("db" + std::to_string(i + 1) + ".pem"));
+      const bool mariabackup = state.starts_with("51c0743a/") || state.starts_with("dbb36783/");
+      if (mariabackup) host.certificate = text_of(folder_of(state).parent_path() / ("db" + std::to_string(i + 1) + ".pem"));
       members_.push_back(std::make_unique<MemberNode>(world_, *network_, galera_, shipped().host, i, std::move(host)));
       members_.back()->manifest.mariabackup = mariabackup;
       if (state.starts_with("712d313/")) {             // as its manifest had it
@@ -206,7 +206,7 @@ INSTANTIATE_TEST_SUITE_P(Position, ReleasedExclusion,
 
 class ReleasedWithPlannedWork : public Released, public testing::WithParamInterface<std::string> {};
 
-INSTANTIATE_TEST_SUITE_P(Release, ReleasedWithPlannedWork, testing::Values("63d3abb", "712d313", "51c0743a"));
+INSTANTIATE_TEST_SUITE_P(Release, ReleasedWithPlannedWork, testing::Values("63d3abb", "712d313", "51c0743a", "dbb36783"));
 
 TEST_P(ReleasedWithPlannedWork, AHealthyClusterRestartsNoServer) {
   open(GetParam() + "/healthy");
@@ -259,7 +259,7 @@ TEST_F(Released, AClusterKeepsItsOwnKeys) {
 
 class ReleasedPause : public Released, public testing::WithParamInterface<std::string> {};
 
-INSTANTIATE_TEST_SUITE_P(Release, ReleasedPause, testing::Values("712d313", "51c0743a"));
+INSTANTIATE_TEST_SUITE_P(Release, ReleasedPause, testing::Values("712d313", "51c0743a", "dbb36783"));
 
 TEST_P(ReleasedPause, LastsUntilTheOperatorResumes) {
   open(GetParam() + "/paused");

@@ -28,7 +28,7 @@ module Lab
     MORE_PARAMETERS = { '0.1.0' => '',
                         '0.2.0' => "override_options => { 'mysqld' => { 'wait_timeout' => 600 } },",
                         '0.3.0' => 'drain_timeout => 30,', '0.4.0' => 'drain_timeout => 30,',
-                        '0.5.0' => 'drain_timeout => 30,' }.freeze
+                        '0.5.0' => 'drain_timeout => 30,', '0.6.0' => 'drain_timeout => 30,' }.freeze
 
     private
 
@@ -95,7 +95,7 @@ end
 end
 
 { '0.1.0' => 'b896a25', '0.2.0' => 'e3c8b93', '0.3.0' => '63d3abb', '0.4.0' => '712d313',
-  '0.5.0' => '51c0743a' }.each do |version, commit|
+  '0.5.0' => '51c0743a', '0.6.0' => 'dbb36783' }.each do |version, commit|
   Lab::Scenario.define "manifest-of-#{version}",
                        "galera::member as written for #{version}: this release keeps the cluster and its settings" do
     manual_runs
