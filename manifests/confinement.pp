@@ -2,9 +2,8 @@
 #
 # @api private
 class galera::confinement {
-  $state_directory   = '/var/lib/galera-member'
-  $libexec_directory = getvar('galera::libexec_directory').lest || { $galera::replica::libexec }
-  $directory         = { 'ensure' => 'directory', 'owner' => 'root', 'group' => 'root', 'mode' => '0755' }
+  $state_directory = '/var/lib/galera-member'
+  $directory       = { 'ensure' => 'directory', 'owner' => 'root', 'group' => 'root', 'mode' => '0755' }
 
   file { $state_directory:
     * => $directory,
@@ -37,8 +36,8 @@ class galera::confinement {
     }
   }
 
-  # Newer packages of Debian and Ubuntu confine mariadbd by a profile that knows neither this module's files nor all programs
-  # of a state transfer. The profile comes with the package, maybe later than this; it reads the rules then.
+  # Newer packages of Debian and Ubuntu confine mariadbd by a profile that does not know this module's files.
+  # The profile comes with the package, maybe later than this; it reads the rules then.
   if $facts['galera_apparmor'] == true {
     $rules = "${state_directory}/apparmor"
     # The fact is missing until the package is installed.
@@ -49,7 +48,7 @@ class galera::confinement {
       owner   => 'root',
       group   => 'root',
       mode    => '0644',
-      content => epp('galera/apparmor.epp', { 'datadirs' => $datadirs, 'libexec' => $libexec_directory }),
+      content => epp('galera/apparmor.epp', { 'datadirs' => $datadirs }),
     }
 
     exec { 'include the rules of a Galera member for AppArmor':

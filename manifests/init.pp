@@ -50,7 +50,7 @@ class galera (
   $programs = [
     'default-datadir', 'guard-datadir', 'guard-events', 'start-mariadbd', 'fit-datadir', 'mark-datadir', 'find-mariadbd',
     'openssl-for-sst', 'order-donors', 'fit-memory', 'root-sql', 'guard-replica', 'record-version', 'before-debian-start',
-    'run-recovery',
+    'run-recovery', 'run-backup', 'pace-transfers',
   ]
   $programs.each |$program| {
     file { "${libexec_directory}/${program}":
@@ -66,7 +66,8 @@ class galera (
     * => $directory,
   }
 
-  ['rsync', 'mariadb-backup', 'mbstream'].each |$program| {
+  $wrappers = ['rsync', 'mariadb-backup', 'mbstream', 'find']
+  $wrappers.each |$program| {
     file { "${libexec_directory}/sst/${program}":
       ensure  => file,
       owner   => 'root',
@@ -107,7 +108,7 @@ class galera (
         'start_program' => "${libexec_directory}/start-mariadbd",
         'shell'         => $shell,
     }),
-    require => ($programs + ['sst/rsync', 'sst/mariadb-backup']).map |$program| { File["${libexec_directory}/${program}"] },
+    require => ($programs + $wrappers.regsubst(/^/, 'sst/')).map |$program| { File["${libexec_directory}/${program}"] },
   }
 
   file { "${dropin_directory}/50-galera.conf":

@@ -118,7 +118,7 @@ RSpec.describe 'galera' do
     it 'lets a confined mariadbd read the key, be loaded with a snapshot and run transfers of state' do
       is_expected.to contain_file(rules)
         .with_content(%r{^/var/lib/galera-member/tls/\* r,$}).with_content(%r{^/run/galera-load/\*\* rwk,$})
-        .with_content(%r{^/usr/bin/rsync rix,$}).with_content(%r{^/usr/bin/mariadb-backup rix,$})
+        .without_content(/x,$/)
     end
 
     it "allows restores and copies beside the packages' data directories" do

@@ -73,6 +73,12 @@ Puppet::Type.newtype(:galera_sst_secret) do
     end
   end
 
+  newproperty(:privileges) do
+    desc 'With `check`, a Synced member grants the account what it lacks.'
+    newvalues(:complete)
+    defaultto :complete
+  end
+
   validate do
     raise Puppet::Error, 'galera_sst_secret needs path: the file that MariaDB reads' if self[:path].nil?
   end

@@ -103,10 +103,8 @@ RSpec.describe 'guard-datadir' do
     expect(guard('check')).to be true
   end
 
-  it 'hides the data from before a restore from mariabackup' do
-    write('.snapshot/my data.before-restore-1/ibdata1' => 'old')
-    guard('joining', 'mariabackup')
-    remove('.snapshot')
+  it 'returns the data from before a restore that release 0.6.0 has hidden' do
+    write('.galera-kept.log/my data.before-restore-1/ibdata1' => 'old')
     guard('ready')
     expect(File.read("#{datadir.path}/.snapshot/my data.before-restore-1/ibdata1")).to eq('old')
   end

@@ -4,18 +4,24 @@ require 'fileutils'
 require 'open3'
 require 'tmpdir'
 
-# With fakes of mariadb-backup and mbstream. The lab's transfer-by-default has the real ones.
+# With fakes of MariaDB's programs, and a server that does not pause. tools/test-transfer has the real ones.
 RSpec.describe 'files/mariadb-backup-for-sst' do
   let(:folder) { Dir.mktmpdir('with space') }
+  let(:stage) { 'Started BACKUP STAGE BLOCK_DDL' }
 
   before do
-    FileUtils.mkdir_p(%w[bin .sst data/shop data/old data/logs].map { |name| "#{folder}/#{name}" })
+    FileUtils.mkdir_p(%w[bin sst .sst data/shop data/old data/logs].map { |name| "#{folder}/#{name}" })
     touch('11:00', 'shop/db.opt', 'old/t.frm', 'shop', 'old')
     File.write("#{folder}/bin/mbstream", "#!/bin/sh\necho $2\n", perm: 0o755)
+    File.write("#{folder}/bin/my_print_defaults", "#!/bin/sh\n", perm: 0o755)
+    File.write("#{folder}/bin/mariadb", "#!/bin/sh\nwhile read -r line; do echo end; done\n", perm: 0o755)
+    { 'mariadb-backup-for-sst' => 'sst/mariadb-backup', 'run-backup' => 'run-backup' }.each do |name, place|
+      FileUtils.install(File.expand_path("../../../files/#{name}", __dir__), "#{folder}/#{place}", mode: 0o755)
+    end
     File.write("#{folder}/bin/mariadb-backup", <<~SH, perm: 0o755)
       #!/bin/sh
       echo '[00] 2026-01-01 10:00:00 Acquiring BACKUP LOCKS...' >&2
-      echo '[00] 2026-01-01 12:00:00 Started BACKUP STAGE BLOCK_DDL' >&2
+      echo '[00] 2026-01-01 12:00:00 #{stage}' >&2
       echo data
       exit $CODE
     SH
@@ -29,15 +35,15 @@ RSpec.describe 'files/mariadb-backup-for-sst' do
 
   def call(step, code: 0)
     environment = { 'PATH' => "#{folder}/bin:#{ENV.fetch('PATH')}", 'CODE' => code.to_s, 'TZ' => 'EST5' }
-    out, log, status = Open3.capture3(environment, File.expand_path('../../../files/mariadb-backup-for-sst', __dir__),
+    out, log, status = Open3.capture3(environment, "#{folder}/sst/mariadb-backup",
                                       step, "--target-dir=#{folder}/.sst", "--datadir=#{folder}/data/")
     [status.exitstatus, out.split, log]
   end
 
-  it 'passes on the stream, the log and the exit code if only logs have changed in the last phase' do
+  it 'passes on the stream, the log and a failure if only logs have changed in the last phase' do
     expect(call('--prepare').first).to eq(0)
     expect(call('--backup')).to match([0, %w[data], /LOCKS.*BLOCK_DDL/m])
-    expect(call('--backup', code: 3).first).to eq(3)
+    expect(call('--backup', code: 3).first).to eq(1)
   end
 
   { '--prepare' => '.sst', '--move-back' => 'data' }.each do |step, place|
@@ -45,6 +51,12 @@ RSpec.describe 'files/mariadb-backup-for-sst' do
       FileUtils.touch(position = "#{folder}/#{place}/xtrabackup_galera_info")
       expect([0, 2].map { |code| [call(step, code: code).first, File.exist?(position)] }).to eq([[0, true], [1, false]])
     end
+  end
+
+  context 'with a release that does not log the stage BLOCK_DDL' do
+    let(:stage) { 'BACKUP STAGE FLUSH' }
+
+    it('accepts earlier DDL') { expect(call('--backup').first).to eq(0) }
   end
 
   it 'ignores a time in the future' do
@@ -55,9 +67,9 @@ RSpec.describe 'files/mariadb-backup-for-sst' do
   %w[shop shop/db.opt old].each do |name|
     it "fails on donor and joiner if #{name} has changed in it" do
       touch('12:00', name)
-      expect(call('--backup')).to match([1, %w[data galera-schema-changed], /a schema changed/])
-      expect(call('--prepare')).to match([1, [], /a schema changed/])
-      expect(Dir.children("#{folder}/.sst")).to be_empty
+      expect(call('--backup')).to match([1, %w[data galera-schema-changed], /may have changed/])
+      expect(call('--prepare')).to match([1, [], /may have changed/])
+      expect(Dir.children("#{folder}/.sst")).to eq(%w[galera-schema-changed])
     end
   end
 end

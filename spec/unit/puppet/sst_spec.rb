@@ -9,6 +9,7 @@ require_relative '../../support/native_library'
 # files; the database server is a double.
 RSpec.describe 'The types of state transfers' do
   let(:variables) { +"wsrep_provider_options\tVARCHAR\tNO\t\n" }
+  let(:privileges) { +'RELOAD, PROCESS, SUPER, LOCK TABLES, BINLOG MONITOR' }
   let(:directory) { Dir.mktmpdir }
   let(:server) { instance_double(PuppetX::Galera::Server, status: synced, admits?: true) }
   let(:synced) do
@@ -31,6 +32,7 @@ RSpec.describe 'The types of state transfers' do
     allow(PuppetX::Galera::Server).to receive(:new).and_return(server)
     allow(server).to receive(:execute) do |text|
       (@statements ||= +'') << text
+      next "GRANT #{privileges} ON *.* TO `galera_sst_0_1`@`localhost`\n" if text.include?('SHOW GRANTS')
       next variables if text.include?('SYSTEM_VARIABLES')
 
       text.include?('SELECT') ? "galera_sst_0_1\n" : ''
@@ -180,6 +182,13 @@ RSpec.describe 'The types of state transfers' do
       expect(apply(made).changed).to be false
       expect(made.plan_data).to include('account' => 'galera_sst_0_1', 'accepted' => false)
       expect(secret.plan_data).to include('accepted' => nil)
+    end
+
+    it 'completes an account of release 0.6.0' do
+      apply(secret(account: 'galera_sst_0_1', sealed: sealed_for('db1')))
+      privileges.sub!('SUPER, ', '')
+      expect(apply(secret(check: true)).changed).to be true
+      expect(@statements).to match(/^ALTER USER .* EXPIRE NEVER;\nGRANT .*SUPER/)
     end
 
     it 'fails where mariadb-backup is not installed, and names the package' do

@@ -31,16 +31,35 @@ Puppet::Type.type(:galera_sst_secret).provide(:mariadb) do
     @auth = nil
   end
 
+  def privileges
+    outdated = checks? && server.status.synced? && database_account.outdated?(server)
+    outdated ? :incomplete : :complete
+  end
+
+  def privileges=(_value)
+    database_account.update(server)
+  end
+
   def plan_data
     { 'account' => file.account, 'accepted' => accepted }
   end
 
   private
 
-  def accepted
-    return nil unless resource[:check] == :true && file.account
+  def checks?
+    resource[:check] == :true && file.account
+  end
 
-    PuppetX::Galera::Server.new.admits?(*file.entry)
+  def accepted
+    server.admits?(*file.entry) if checks?
+  end
+
+  def database_account
+    PuppetX::Galera::SstAccount.new(file.account)
+  end
+
+  def server
+    @server ||= PuppetX::Galera::Server.new
   end
 
   def file

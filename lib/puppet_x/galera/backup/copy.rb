@@ -7,7 +7,6 @@ require_relative '../mariadb/lent_login'
 require_relative '../mariadb/release'
 require_relative '../mariadb/server'
 require_relative '../system/account'
-require_relative '../system/account_files'
 require_relative '../system/bytes'
 require_relative 'client_settings'
 require_relative 'copy_monitor'
@@ -79,9 +78,7 @@ module PuppetX
         end
 
         def system_zone
-          pid_file = File.expand_path(@server.execute("SELECT @@pid_file;\n").chomp, @server.datadir)
-          pid = AccountFiles.new(@user).read(pid_file).to_i if File.exist?(pid_file)
-          SystemZone.of(pid.to_i) { |query| @server.execute("#{query};\n") }
+          SystemZone.of(@server.pid) { |query| @server.execute("#{query};\n") }
         end
 
         def encryption_keys
@@ -126,9 +123,18 @@ module PuppetX
         # It reads no option file, in which a site may have set up partial or compressed backups of its own. It asks
         # the server where the files are. It follows links, so it runs as the account that can make them.
         def backup_stage(connection)
-          command = [*Account.command_as(@user), PROGRAM, *connection, '--backup', '--stream=xbstream', '--galera-info',
-                     '--verbose', "--datadir=#{@server.datadir}", "--target-dir=#{Dir.tmpdir}", *exclusions]
+          command = [*Account.command_as(@user), *program, *connection, '--backup', '--stream=xbstream',
+                     '--galera-info', '--verbose', "--datadir=#{@server.datadir}", "--target-dir=#{Dir.tmpdir}",
+                     *exclusions]
           Stream::Stage.new(PROGRAM, command, @server.client.admitted.environment)
+        end
+
+        # By itself it would miss the last rows of replicated MyISAM and Aria tables.
+        def program
+          return [PROGRAM] unless @server.execute("SHOW GLOBAL VARIABLES LIKE 'wsrep_mode';\n").include?('REPLICATE_')
+
+          script = @server.command.script('run-backup')
+          script ? ['bash', script] : raise(Error.new('the script run-backup is missing', "run 'puppet agent -t'"))
         end
 
         # It fails at a folder that it cannot read, such as lost+found. The option cannot name one with a dot or space.

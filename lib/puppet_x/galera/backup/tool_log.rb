@@ -10,7 +10,7 @@ module PuppetX
       # The error in what mariadb-backup, mbstream or zstd have printed. The rest may include dumps of pages with rows.
       module ToolLog
         MESSAGE = %r{\A(?:\[\d+\]\s[\d-]+\s+[\d:]+\s|[\d-]+\s+[\d:]+\s\d+\s(?=\[ERROR\])|
-                     (?=(?:mariadb-backup|mariabackup|mbstream|zstd|setpriv|ruby)\b|/\*stdin))(.*)}x.freeze
+                     (?=(?:mariadb-backup|mariabackup|run-backup|mbstream|zstd|setpriv|ruby)\b|/\*stdin))(.*)}x.freeze
         FAILURE = /error|fail|fatal|corrupt|can't|cannot|unable|only able|premature|unsupported|wrong/i.freeze
         # Such a line only names a file, which may be called `errors`.
         ROUTINE = /\A\s*(Streaming|Copying|Copied|DDL tracking|aria table file|Renaming|>> log scanned)\b/.freeze

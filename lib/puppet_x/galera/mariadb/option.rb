@@ -11,6 +11,11 @@ module PuppetX
       # nil without '='.
       attr_reader :value
 
+      # The last value that these arguments give to a setting, or nil. Empty ones do not count.
+      def self.last_value(texts, name)
+        texts.reverse.map { |text| new(text) }.find { |one| one.name == name && one.value.to_s != '' }&.value
+      end
+
       def initialize(text)
         @spelling = text.delete_prefix('--').sub(/[=#].*/m, '').strip.downcase.tr('-', '_')
         @value = text.split('=', 2)[1]

@@ -114,6 +114,12 @@ module PuppetX
         @socket ||= File.expand_path(configured('socket') || @command.preset('socket') || DEFAULT_SOCKET, datadir)
       end
 
+      # Of the running server; 0 if its file is missing.
+      def pid
+        file = File.expand_path(execute("SELECT @@pid_file;\n").chomp, datadir)
+        File.exist?(file) ? DataFile.read(*File.split(file)).to_i : 0
+      end
+
       def client
         @client ||= Client.new(socket)
       end
@@ -143,7 +149,7 @@ module PuppetX
 
       # What the server would be started with; nil when neither its option files nor its unit say it.
       def configured(name)
-        options.reverse.map { |text| Option.new(text) }.find { |one| one.name == name && one.value.to_s != '' }&.value
+        Option.last_value(options, name)
       end
 
       private
@@ -207,7 +213,8 @@ module PuppetX
       def duties(values)
         { weight: values['wsrep_provider_options'].to_s[/\bpc\.weight = (\d+)/, 1]&.to_i,
           cluster_weight: values['wsrep_cluster_weight']&.to_i, read_only: values.fetch('read_only', 'OFF') != 'OFF',
-          runs_events: values['event_scheduler'] == 'ON', sst_method: values['wsrep_sst_method'] }
+          runs_events: values['event_scheduler'] == 'ON',
+          sst_method: values['wsrep_sst_method']&.delete_suffix('_pausing') } # see files/run-backup
       end
 
       # Nothing is said of TLS by a provider that does without.

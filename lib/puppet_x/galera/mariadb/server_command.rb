@@ -22,7 +22,7 @@ module PuppetX
       MEMBER_STATE = '/var/lib/galera-member'
       HELP = %w[--datadir=/nonexistent --verbose --help].freeze
       # What decides which option files are read. A variable of the agent's own must not reach the server.
-      READ_BY_SERVER = { 'HOME' => nil, 'MYSQL_HOME' => nil, 'MYSQL_GROUP_SUFFIX' => nil }.freeze
+      READ_BY_SERVER = { 'HOME' => nil, 'MYSQL_HOME' => nil, 'MARIADB_HOME' => nil, 'MYSQL_GROUP_SUFFIX' => nil }.freeze
       # Only a token of a grant starts a new cluster, and the position is another one at each start.
       OF_ONE_START = /\A_WSREP_/.freeze
 
@@ -88,8 +88,25 @@ module PuppetX
 
       # The words that put a command under files/run-recovery. The catalog of an earlier release does not install it.
       def recovery_wrapper
-        script = File.expand_path('../run-recovery', words.first || '/')
-        File.exist?(script) ? ['bash', script] : []
+        path = script('run-recovery')
+        path ? ['bash', path] : []
+      end
+
+      # The path of what the module has installed beside start-mariadbd, or nil.
+      def script(name)
+        path = File.expand_path("../#{name}", words.first || '/')
+        path if File.exist?(path)
+      end
+
+      # Runs another program with the server's account and option files.
+      def run_beside(*command, env: {})
+        Command.run(*as_account, *command, timeout: TIMEOUT, env: environment.merge(env))
+               .tap { |result| result.program = command.first }
+      end
+
+      # The options that the server's scripts find in a group
+      def options_in(group)
+        run_beside('my_print_defaults', *arguments.grep(IN_FRONT), group).out.lines(chomp: true)
       end
 
       # Of the server's account; nil if that does not exist.

@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'fileutils'
+require_relative '../mariadb/site_files'
 require_relative '../system/command'
 require_relative '../system/durable'
 
@@ -9,8 +10,6 @@ module PuppetX
     module Restore
       # Moves a stopped server's data between directories of one file system. An interrupted move can be repeated.
       class DataMove
-        # Not MariaDB's: files of the file system, the package and the site
-        STAYS = /\A(lost\+found|\..*|debian-.*\.flag|.*\.(pem|key|enc|crt|cnf|err))\z/.freeze
         RELABEL_TIMEOUT = Command::Stall.new(600).freeze
 
         # +files+: the AccountFiles of the data's owner.
@@ -19,7 +18,14 @@ module PuppetX
         end
 
         def call(from:, to:)
-          move(Dir.children(from).grep_v(STAYS), from: from, to: to)
+          move(movable(from), from: from, to: to)
+        end
+
+        # Like `call`, but the site's files stay. A tablespace may have any name: +staging+ has the new data's.
+        def vacate(datadir, to:, staging:)
+          names = movable(datadir)
+          replaced = names.select { |name| File.file?(File.join(staging, name)) }
+          move(names - (SiteFiles.in(datadir) - replaced), from: datadir, to: to)
         end
 
         # Under SELinux a renamed file keeps the label of the place where it was made.
@@ -31,6 +37,10 @@ module PuppetX
         end
 
         private
+
+        def movable(folder)
+          Dir.children(folder).reject { |name| name.b.match?(SiteFiles::OF_SITE) }
+        end
 
         # Root renames, because the data directory may have folders of root.
         def move(names, from:, to:)

@@ -59,7 +59,8 @@ module PuppetX
           Durable.write(Host::BARRIER, '')
           @database.stop
           @database.workspace.create(journal['old'])
-          Restore::DataMove.new(@database.files).call(from: @database.datadir, to: journal['old'])
+          move = Restore::DataMove.new(@database.files)
+          move.vacate(@database.datadir, to: journal['old'], staging: @database.workspace.staging)
           @host.state.update('swap' => journal.merge('stage' => 'emptied'))
         end
 

@@ -58,7 +58,7 @@ module PuppetX
         def move_old_data(journal)
           datadir, kept = journal.values_at('datadir', 'kept')
           Workspace.new(datadir).create(kept)
-          @move.call(from: datadir, to: kept)
+          @move.vacate(datadir, to: kept, staging: journal['staging'])
         rescue SystemCallError => e
           give_up(datadir, kept, "cannot move the old data aside: #{e.message}")
           false

@@ -39,7 +39,9 @@ module PuppetX
       NOT_FOUND = 127
       NOT_EXECUTABLE = 126
       NOT_STARTED = [NOT_FOUND, NOT_EXECUTABLE].freeze
-      ENVIRONMENT = { 'LC_ALL' => 'C', 'LANG' => 'C', 'LANGUAGE' => nil }.freeze
+      # An operator's options for tar and its compressors could leave files out.
+      ENVIRONMENT = { 'LC_ALL' => 'C', 'LANG' => 'C', 'LANGUAGE' => nil,
+                      'TAR_OPTIONS' => nil, 'GZIP' => nil, 'XZ_OPT' => nil, 'XZ_DEFAULTS' => nil }.freeze
       # Where programs are looked for after the folders of the agent's own PATH. A unit or a cron job may leave next to
       # nothing of that, and Puppet adds only /usr/sbin and /sbin.
       FOLDERS = %w[/usr/local/sbin /usr/local/bin /usr/sbin /usr/bin /sbin /bin].freeze

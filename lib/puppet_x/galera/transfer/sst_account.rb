@@ -12,13 +12,20 @@ module PuppetX
     class SstAccount
       NAME = /\A[A-Za-z0-9_]{1,64}\z/.freeze
       SECRET_LENGTH = 40
-      PRIVILEGES = 'RELOAD, PROCESS, LOCK TABLES, BINLOG MONITOR'
+      # With SUPER, files/run-backup makes a donor pause.
+      PRIVILEGES = ['RELOAD', 'PROCESS', 'LOCK TABLES', 'BINLOG MONITOR', 'SUPER'].freeze
       # 1 if the server validates passwords and therefore refuses hashes. The other members apply them all the same, so
       # the statement must not be tried there.
       NO_HASHES = 'SELECT @@strict_password_validation AND EXISTS (SELECT 1 FROM information_schema.PLUGINS ' \
                   "WHERE PLUGIN_TYPE = 'PASSWORD VALIDATION' AND PLUGIN_STATUS = 'ACTIVE');\n"
 
       attr_reader :name
+
+      # Those of +privileges+ that the output of SHOW GRANTS lacks
+      def self.missing(privileges, grants)
+        granted = grants.scan(/^GRANT (.*?) ON \*\.\* /).join(', ').split(', ')
+        granted.include?('ALL PRIVILEGES') ? [] : privileges - granted
+      end
 
       def initialize(name)
         raise ArgumentError, "invalid account name: #{name.inspect}" unless NAME.match?(name)
@@ -30,10 +37,19 @@ module PuppetX
       # replicates, and its members may log, is the secret's hash.
       def create(server)
         secret = SecureRandom.alphanumeric(SECRET_LENGTH)
-        identify = "CREATE OR REPLACE USER #{quoted} IDENTIFIED BY PASSWORD '#{hash(secret)}';"
+        identify = "CREATE OR REPLACE USER #{quoted} IDENTIFIED BY PASSWORD '#{hash(secret)}' PASSWORD EXPIRE NEVER;"
         identify = with_hashes_allowed(identify) if server.execute(NO_HASHES).to_s.strip == '1'
-        server.execute("#{identify}\nGRANT #{PRIVILEGES} ON *.* TO #{quoted};\n")
+        server.execute("#{identify}\n#{grant}")
         "#{name}:#{secret}"
+      end
+
+      # Up to release 0.6.0, an account had no SUPER, and its password could expire.
+      def outdated?(server)
+        exist?(server) && SstAccount.missing(PRIVILEGES, server.execute("SHOW GRANTS FOR #{quoted};\n")).any?
+      end
+
+      def update(server)
+        server.execute("ALTER USER #{quoted} PASSWORD EXPIRE NEVER;\n#{grant}")
       end
 
       def drop(server)
@@ -60,6 +76,10 @@ module PuppetX
           END //
           DELIMITER ;
         SQL
+      end
+
+      def grant
+        "GRANT #{PRIVILEGES.join(', ')} ON *.* TO #{quoted};\n"
       end
 
       def quoted
