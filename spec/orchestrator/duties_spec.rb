@@ -109,6 +109,15 @@ RSpec.describe 'The reports of real watchers' do
     expect(entry('transfer_failing')['next']).to include('pause schema changes')
   end
 
+  it 'quote the error of a failing transfer, and advise by its cause' do
+    cluster.member(3).synced(seqno: 42, sst_methods: { running: 'mariabackup', next: 'mariabackup' })
+    last = { failures: 3, delay_seconds: 30, side: 'donor', donor: 'db1', cause: 'connections', error: 'ERROR 1040' }
+    report = RecordedReports.read('10.11', 'transfer_failing').last
+    cluster.see(3, **report[:seen], work: { transfer: last })
+    expect(entry('transfer_failing').to_json).to include('on the donor db1: ERROR 1040')
+    expect(entry('transfer_failing')['next']).to match(/\Afree four connections on the donor db1.*30 s apart.*rsync/)
+  end
+
   it 'are answered with a verdict if only a donor with mariabackup can serve' do
     verdicts = -> { row(1)['verdicts'] }
     cluster.replay('member_down', on: [2, 3])
