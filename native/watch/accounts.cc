@@ -18,7 +18,9 @@ namespace plan::watch {
 namespace {
 
 constexpr std::size_t kPasswordLength = 64;
-constexpr unsigned kHashRefused = 1290;  // by strict_password_validation
+// strict_password_validation refuses a hash with these errors.
+constexpr unsigned kCreateRefused = 1290;
+constexpr unsigned kAlterRefused = 1396;
 // Bit 32 is CONNECTION ADMIN.
 constexpr const char* kAccounts = "SELECT User, QUOTE(Host), JSON_VALUE(Priv, '$.authentication_string'), Priv,"
                                   " CAST(JSON_VALUE(Priv, '$.access') AS UNSIGNED) >> 32 & 1"
@@ -66,7 +68,8 @@ SqlResult define(Session& root, const std::string& account, bool exists, const s
                     " IDENTIFIED VIA mysql_native_password USING " + secret + " PASSWORD EXPIRE NEVER");
   };
   const auto hashed = with("'" + hash_of(password) + "'");
-  return hashed.error == kHashRefused ? with("PASSWORD('" + password + "')") : hashed;
+  const bool refused = hashed.error == kCreateRefused || hashed.error == kAlterRefused;
+  return refused ? with("PASSWORD('" + password + "')") : hashed;
 }
 
 Error file_error(const std::string& path) { return {"probe", path + ": " + std::generic_category().message(errno)}; }

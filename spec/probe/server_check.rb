@@ -121,6 +121,12 @@ RSpec.describe PuppetX::Galera::ClientProbe do
 
     it('is served') { expect(quiet_probe).to eq('served') }
 
+    it "is served after a state transfer has brought the donor's accounts" do
+      probe
+      FileUtils.rm(Dir["#{files}/*-password"])
+      expect(probe).to eq('served')
+    end
+
     it 'is served with init_connect' do
       sql("SET GLOBAL init_connect = 'DO 1'")
       expect(quiet_probe).to eq('served')
