@@ -12,8 +12,10 @@ class FakeTunableServer
     'max_connections' => ['INT', true, '151'], 'open_files_limit' => ['INT', false, '1000'],
     'optimizer_switch' => ['FLAGSET', true, 'index_merge=on,mrr=off'], 'server_id' => ['INT', true, '1'],
     'slow_query_log' => ['BOOLEAN', true, 'OFF'], 'slow_query_log_file' => ['VARCHAR', true, 'slow.log'],
+    'div_precision_increment' => ['INT', true, '4'],
     'wait_timeout' => ['INT', true, '28800'], 'wsrep_provider_options' => ['VARCHAR', true, 'gcs.fc_limit = 16; ']
   }.freeze
+  OF_SESSIONS = %w[div_precision_increment optimizer_switch slow_query_log wait_timeout].freeze
   WITHOUT_VALUE = %w[replicate_do_db].freeze
   CONNECTIONS = 5
   GROUPS = %w[mysqld galera mariadb-10.11].freeze
@@ -64,9 +66,7 @@ class FakeTunableServer
 
   def answer(sql)
     case sql
-    when /SYSTEM_VARIABLES/
-      VARIABLES.map { |name, (type, on)| [name, type, on ? 'NO' : 'YES', values[name].unpack1('H*')].join("\t") }
-               .join("\n")
+    when /SYSTEM_VARIABLES/ then VARIABLES.keys.map { |name| row_of(name) }.join("\n")
     when /SELECT @@global\.(\w+)/ then values[Regexp.last_match(1)]
     when /SET GLOBAL `(\w+)` = (?:(\d+)|CONVERT\(X'(\h*)' USING utf8mb4\));\n/ then set(*Regexp.last_match.captures)
     when /mysql\.plugin/ then ''
@@ -92,6 +92,12 @@ class FakeTunableServer
   end
 
   private
+
+  def row_of(name)
+    type, dynamic, default = VARIABLES.fetch(name)
+    [name, type, dynamic ? 'NO' : 'YES', values[name].unpack1('H*'), OF_SESSIONS.include?(name) ? 'SESSION' : 'GLOBAL',
+     values[name] == default ? 'COMPILE-TIME' : 'SQL'].join("\t")
+  end
 
   def full?
     values['max_connections'].to_i < CONNECTIONS

@@ -46,6 +46,15 @@ RSpec.describe 'galera_settings' do
     expect(File.read(file)).to eq("[mysqld]\nwait_timeout = 5\n")
   end
 
+  it 'leaves what the appliers would miss to a restart, even if somebody has set it already' do
+    expect(tune('div_precision_increment = 4')).to include('pending' => [])
+    %w[4 7].each do |value|
+      server.values['div_precision_increment'] = value
+      expect(tune('div_precision_increment = 7')).to include('pending' => ['mysqld/div_precision_increment'])
+    end
+    expect(server.statements).to eq([])
+  end
+
   context 'with a fake probe that is refused while init_connect has a typo' do
     before do
       Puppet::Type.type(:galera_settings).provider(:mariadb)

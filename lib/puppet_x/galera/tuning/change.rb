@@ -70,10 +70,11 @@ module PuppetX
           return @pending.concat(keys) if variable.nil? || variable.name.match?(@needs_start)
 
           value = variable.in_sql(@help.value(option))
-          return @pending.concat(keys) if beyond_limits?(variable.name, value.to_i)
+          return @pending.concat(keys) if beyond_limits?(variable.name, value.to_i) || variable.missed_by_appliers?
           return @was_set = true if variable.has?(value)
+          return @pending.concat(keys) if !variable.dynamic || variable.kept_by_appliers?
 
-          variable.dynamic ? @due << Assignment.new(@variables, variable.name, value, keys) : @pending.concat(keys)
+          @due << Assignment.new(@variables, variable.name, value, keys)
         end
 
         def variable_of(option)

@@ -5,16 +5,31 @@ module PuppetX
     module Tuning
       # The global variables of the running server. Values travel in hexadecimal, so that any text stays text.
       class Variables
-        QUERY = 'SELECT LOWER(VARIABLE_NAME), VARIABLE_TYPE, READ_ONLY, HEX(GLOBAL_VALUE) ' \
+        QUERY = 'SELECT LOWER(VARIABLE_NAME), VARIABLE_TYPE, READ_ONLY, HEX(GLOBAL_VALUE), ' \
+                'VARIABLE_SCOPE, GLOBAL_VALUE_ORIGIN ' \
                 "FROM information_schema.SYSTEM_VARIABLES WHERE VARIABLE_SCOPE != 'SESSION ONLY';\n"
         # In strict mode a value out of range is an error, and is not truncated. Clients queue behind a statement that
         # waits for a lock, so it gives up soon.
         SESSION = "SET SESSION sql_mode = 'STRICT_ALL_TABLES', lock_wait_timeout = 1;\n"
         NUMBER = /\A-?\d+(?:\.\d+)?(?:e[-+]?\d+)?\z/.freeze
         SWITCHES = { 'TRUE' => 'ON', 'FALSE' => 'OFF' }.freeze
+        # Session variables that cannot change what an applier does with a write set. That carries its own sql_mode.
+        FOR_CLIENTS = /_timeout\z|_buffer_size\z|_isolation\z|\A(log|net|optimizer|query_cache|session_track|join)_|
+                       \A(long_query_time|slow_query_log|min_examined_row_limit|max_user_connections|sql_mode)\z|
+                       \A(autocommit|tmp_(memory_)?table_size|max_heap_table_size|thread_pool_priority)\z|
+                       \Awsrep_(on|sync_wait|causal_reads|dirty_reads|retry_autocommit)\z/x.freeze
 
-        # +type+: as in information_schema.SYSTEM_VARIABLES. +value+: text, or nil for NULL.
-        Variable = Struct.new(:name, :type, :dynamic, :value) do
+        # +type+, +scope+, +origin+: as in information_schema.SYSTEM_VARIABLES. +value+: text, or nil for NULL.
+        Variable = Struct.new(:name, :type, :dynamic, :value, :scope, :origin) do
+          # An applier is a session that lasts as long as the server, so SET GLOBAL does not reach it.
+          def kept_by_appliers?
+            scope == 'SESSION' && !name.match?(FOR_CLIENTS)
+          end
+
+          def missed_by_appliers?
+            kept_by_appliers? && origin == 'SQL'
+          end
+
           def text?
             type == 'VARCHAR'
           end
@@ -43,14 +58,17 @@ module PuppetX
           @server = server
         end
 
+        def all
+          @all ||= @server.execute(QUERY).lines.map do |line|
+            name, type, read_only, hex, *more = line.chomp.split("\t", -1)
+            value = [hex].pack('H*').force_encoding(Encoding::UTF_8) unless hex == 'NULL'
+            Variable.new(name, type, read_only == 'NO', value, *more)
+          end
+        end
+
         # nil if the server has no such global variable
         def [](name)
-          @all ||= @server.execute(QUERY).lines.to_h do |line|
-            found, type, read_only, hex = line.chomp.split("\t", -1)
-            value = [hex].pack('H*').force_encoding(Encoding::UTF_8) unless hex == 'NULL'
-            [found, Variable.new(found, type, read_only == 'NO', value)]
-          end
-          @all[name]
+          all.find { |variable| variable.name == name }
         end
 
         # Raises Puppet::Error with the server's error.
