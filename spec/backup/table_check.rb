@@ -75,6 +75,16 @@ RSpec.describe 'puppet galera restore_table' do
     expect(state.call).to eq(before)
   end
 
+  it 'names a safe way to a table that is too wide for innodb_strict_mode' do
+    columns = ->(form) { (1..60).map { |n| format(form, n) }.join(', ') }
+    on(@copy, "SET innodb_strict_mode = 0; CREATE TABLE t (id INT PRIMARY KEY, #{columns['c%d VARCHAR(50)']}) " \
+              'CHARSET utf8mb4; INSERT INTO t (id) VALUES (1)')
+    expect { restore }.to raise_error(/innodb_strict_mode would refuse.*1118.*TEXT.*override_options/)
+    on(@copy, "ALTER TABLE t #{columns['MODIFY c%d TEXT']}")
+    restore
+    expect(@members.map { |member| on(member, 'SELECT id FROM t') }).to eq(%w[1 1 1])
+  end
+
   it 'shows a preview, then swaps and keeps the old table' do
     both(plain)
     live('DELETE FROM t; INSERT INTO t VALUES (9)')

@@ -80,6 +80,22 @@ module PuppetX
 
             @swap&.check
             check_room
+            check_strict_mode
+          end
+
+          # On the copy, because a statement that fails on only some members splits them. For the same reason this
+          # session must not turn the mode off: the appliers of the others would keep theirs.
+          def check_strict_mode
+            return unless @member.query('SELECT @@innodb_strict_mode').dig(0, 0) == '1'
+
+            trial = @source.sibling(@loaded.name)
+            @source.connection.query('SET innodb_strict_mode = ON', "DROP TABLE IF EXISTS #{trial.quoted}",
+                                     @source.definition_for(trial), "DROP TABLE #{trial.quoted}")
+          rescue Error => e
+            raise Error.new("the cluster's innodb_strict_mode would refuse #{@source} (#{e.text})",
+                            'alter the table in the copy, for example some columns to TEXT; or set ' \
+                            'innodb_strict_mode to 0 in override_options, and wait until all members have restarted. ' \
+                            'Do not use SET, which the appliers miss')
           end
 
           def check_room
