@@ -134,11 +134,12 @@ define galera::host (
 
   $service = $service_name.lest || { $galera::service_name }
 
-  # The newest mariadb-backup would upgrade a pinned server.
-  $versions  = [$package_ensure] + ['mariadb-server', 'mariadb-server-galera'].map |$one| {
-    if defined(Package[$one]) { Package[$one]['ensure'] }
+  # The newest mariadb-backup would upgrade a pinned server, and the site may not want a package at all.
+  $declared  = (['mariadb-server', 'mariadb-server-galera'] + $sst_packages.lest || { [] }).filter |$one| { defined(Package[$one]) }
+  $is_banned = $declared.any |$one| { Package[$one]['ensure'] in ['absent', 'purged'] and $one in $sst_packages }
+  $is_pinned = $package_ensure =~ Pattern[/\d/] or $facts['galera_server_held'] == true or $declared.any |$one| {
+    $one =~ /\Amariadb-server/ and (Package[$one]['ensure'] =~ Pattern[/\d/] or Package[$one]['mark'] == 'hold')
   }
-  $is_pinned = $versions.any |$version| { $version =~ Pattern[/\d/] }
   $is_given  = $wsrep_sst_method or $override_options.any |$_, $settings| { /sst.method\z/ in $settings }
 
   # The public variables of the plan galera::host. What is not given is left to the plan's own defaults.
@@ -156,7 +157,7 @@ define galera::host (
     'datadir'                => $datadir,
     'config_file'            => $config_file.lest || { $galera::config_file },
     'wsrep_sst_method'       => $wsrep_sst_method,
-    'sst_packages'           => if $sst_packages and !$is_given { if $is_pinned { [] } else { $sst_packages } },
+    'sst_packages'           => if $sst_packages and !$is_given { if $is_pinned or $is_banned { [] } else { $sst_packages } },
     'wsrep_provider'         => $wsrep_provider.lest || { $galera::wsrep_provider },
     'wsrep_provider_options' => $wsrep_provider_options,
     'sst_tls'                => $sst_tls,

@@ -161,7 +161,7 @@ class galera::member (
     $all + { $section => ($all[$section].lest || { {} }) + $settings }
   }
 
-  $has_default_packages = $packages in [['mariadb-server'], ['mariadb-server-galera']] and $facts['os']['family'] != 'Suse'
+  $has_default_packages = empty($packages - ['mariadb-server', 'mariadb-server-galera']) and $facts['os']['family'] != 'Suse'
   $sst_packages         = if $has_default_packages { ['mariadb-backup', 'socat', 'openssl'] } else { [] }
 
   $host_parameters = { 'sst_packages' => $sst_packages } + $parameters + {

@@ -80,12 +80,18 @@ RSpec.describe 'galera::member' do
     'with its own packages' => [{ packages: %w[mariadb-server-10.11] }, []],
     'with a pinned version' => [{ package_ensure: '1:10.11.6-0' }, []],
     "with the site's pinned package" => [{}, [], "package { 'db': name => 'mariadb-server', ensure => '1:10.11.6-0' }"],
+    'with a held server' => [{}, [], "package { 'mariadb-server': mark => hold }"],
+    'with a server that was held by hand' => [{}, [], nil, { galera_server_held: true }],
+    'where socat is not wanted' => [{}, [], "package { 'socat': ensure => absent }"],
+    'with the two packages of MariaDB 12.3' => [{ packages: %w[mariadb-server mariadb-server-galera] },
+                                                %w[mariadb-backup socat openssl]],
     'with a method' => [{ wsrep_sst_method: 'rsync' }, nil],
     'with a method among its options' => [{ override_options: { 'mysqld' => { 'wsrep-sst-method' => 'rsync' } } },
                                           nil] }
-    .each do |what, (given, packages, site)|
+    .each do |what, (given, packages, site, more_facts)|
     context what do
       let(:post_condition) { site }
+      let(:facts) { super().merge(more_facts.to_h) }
 
       it "has the sst_packages #{packages.inspect}" do
         params.merge!(given)
