@@ -35,7 +35,10 @@ RSpec.describe 'the doctor on a member' do
 
   after(:all) { @server.stop }
 
+  # spec/transfer/site_check.rb has a server that can be a donor.
   before do
+    stub_const('PuppetX::Galera::Doctor::MemberChecks::CHECKS',
+               PuppetX::Galera::Doctor::MemberChecks::CHECKS - %w[transfer_at_risk])
     @server.sql('CREATE OR REPLACE DATABASE app')
     machine_with(memory: 1 << 30)
   end
@@ -80,6 +83,14 @@ RSpec.describe 'the doctor on a member' do
     expect(result['findings']).to match([include('check' => 'transfers', 'next' => /mariabackup/)])
   ensure
     @server.sql('SET GLOBAL wsrep_sst_method = mariabackup')
+  end
+
+  { '10.5.29' => '10.6.27', '10.11.17' => '10.11.18', '11.2.6' => '11.4.12', '11.8.8' => nil }.each do |version, fixed|
+    it "knows whether MariaDB #{version} has the security fixes" do
+      allow_any_instance_of(PuppetX::Galera::Server::Status).to receive(:version).and_return(version)
+      found = result['findings'].select { |one| one['check'] == 'security_fixes' }
+      expect(found.map { |one| one['next'][/[\d.]+/] }).to eq([*fixed])
+    end
   end
 
   it 'warns of parallel appliers' do

@@ -9,11 +9,12 @@ module FullSuite
   # For each spec/**/*_check.rb that needs more than MariaDB
   RUNNERS = { 'bolt/tasks' => 'tools/test-bolt', 'comparison/cluster' => 'tools/test-comparison',
               'probe/server' => 'tools/test-probe', 'proxy/cluster' => 'tools/test-proxy',
+              'transfer/site' => 'tools/test-transfer',
               'backup/bucket_pause' => 'tools/test-backup bucket_pause --tag ~long' }.freeze
   OTHERS = [
     './run-tests sanitizers', './run-tests searches', 'ctest --preset release --no-tests=error --label-regex full',
     'tools/test-standby', 'tools/record-reports --dry-run', 'tools/test-backup upstream debian13',
-    'tools/test-proxy debian13',
+    'tools/test-proxy debian13', 'tools/test-transfer debian13',
     *%w[bucket bucket_replica bucket_runs].map { |part| "tools/test-backup #{part} current-rclone" },
     *%w[puppet7 openvox8 openvox9 ruby2.7].map { |puppet| "tools/test-on #{puppet}" },
     'lab/outages --known --seed 1', 'lab/outages --pairs --seed 1 --count 13', 'lab/outages --seed 1 --count 5'
@@ -26,7 +27,7 @@ module FullSuite
     /sanitized_searches/ => 90,
     /sanitizers|--pairs|tag long|pause current/ => 30,
     /outages --|test-on|slow-recovery-and/ => 15,
-    /record-reports|searches|upstream|ctest/ => 10,
+    /record-reports|searches|upstream|ctest|test-transfer|with-history/ => 10,
     /-fails-\w+\z|second-site|one-of-each|restore-po|bucket_pause|differential|replica_cuts/ => 10,
     /\Atools|unfit-member|faults-and|turns-with|zones/ => 5,
     /upgrade|how-to|standby|keys-|site-[lrm]|-from-0|manifest-of|-outages|cluster-life/ => 5,

@@ -14,7 +14,7 @@ module PuppetX
                        wsrep_osu_method wsrep_slave_threads wsrep_sst_method wsrep_sync_wait].freeze
         STATUS = %w[uptime threads_connected wsrep_cluster_conf_id wsrep_cluster_size wsrep_cluster_weight
                     wsrep_flow_control_paused wsrep_last_committed wsrep_local_bf_aborts wsrep_local_cached_downto
-                    wsrep_local_cert_failures wsrep_provider_version].freeze
+                    wsrep_local_cert_failures wsrep_provider_version max_used_connections].freeze
         PROVIDER = %w[evs.inactive_timeout evs.suspect_timeout gcache.recover gcache.size gcs.fc_limit gmcast.segment
                       pc.ignore_quorum pc.ignore_sb pc.recovery pc.weight socket.ssl].freeze
         QUERY = "SET sql_select_limit = 1000000; SHOW GLOBAL VARIABLES; SHOW GLOBAL STATUS;\n"

@@ -7,20 +7,25 @@ require_relative '../system/reach'
 require_relative '../transfer/member_certificate'
 require_relative '../tuning/appliers'
 require_relative '../tuning/capacity'
+require_relative '../tuning/variables'
 require_relative '../upgrade/upgrade_check'
 require_relative 'facts'
 require_relative 'size_check'
 require_relative 'table_list'
 require_relative 'tables'
+require_relative 'transfer_check'
 
 module PuppetX
   module Galera
     module Doctor
       # The doctor's job on a member: what its watcher cannot see. Each check returns pairs of a problem and its fix.
       class MemberChecks
-        CHECKS = %w[ports weight engines primary_keys sequences room sizes appliers transfers upgrade puppet_key].freeze
+        CHECKS = %w[ports weight engines primary_keys sequences room sizes appliers applier_settings transfers
+                    transfer_at_risk upgrade security_fixes puppet_key].freeze
         # The first version of each series with the fix of MDEV-33589. The series in between never got it.
         SAFE_SEQUENCES = [[10, 5, 29], [10, 6, 22], [10, 11, 12], [11, 4, 6], [11, 8, 2]].freeze
+        # Likewise for CVE-2026-44168, -48163, -48165 and -49261
+        SECURE = [[10, 6, 27], [10, 11, 18], [11, 4, 12], [11, 8, 8], [12, 3, 2]].freeze
         # The watcher drops a status file of more than 16 KiB.
         MAX_BYTES = 600
         MAX_LIST_BYTES = 3000
@@ -100,13 +105,19 @@ module PuppetX
         end
 
         def sequences
-          version = status.version.to_s.split('.').first(3).map(&:to_i)
-          fixed = SAFE_SEQUENCES.find { |one| (one.first(2) <=> version.first(2)) != -1 }
-          return [] unless fixed && (version <=> fixed) == -1 && facts['log_bin'] == 'ON'
+          fixed = missing_version(SAFE_SEQUENCES)
+          return [] unless fixed && facts['log_bin'] == 'ON'
 
           found = listed(@tables.sequences, 'sequences that can crash this version of MariaDB in a write conflict',
-                         "upgrade to MariaDB #{fixed.join('.')} or later; until then, write through one member")
+                         "upgrade to MariaDB #{fixed} or later; until then, write through one member")
           found.map { |one| one.first(2) } # the status file has no room for a third full list
+        end
+
+        # The next of these versions, unless the server has that of its own series, or is of a later series than all.
+        def missing_version(fixes)
+          version = status.version.to_s.split('.').first(3).map(&:to_i)
+          fixed = fixes.find { |one| (one.first(2) <=> version.first(2)) != -1 }
+          fixed.join('.') if fixed && (version <=> fixed) == -1
         end
 
         def listed(names, what, fix)
@@ -132,10 +143,26 @@ module PuppetX
         end
 
         def transfers
-          return [] unless facts['wsrep_sst_method'].to_s.start_with?('rsync')
+          TransferCheck.new(@server, facts).advice
+        end
 
-          [['uses rsync for state transfers, so after a power cut writes can stop until all data is copied',
-            "install mariadb-backup and openssl, and set wsrep_sst_method => 'mariabackup' on all members"]]
+        def transfer_at_risk
+          TransferCheck.new(@server, facts).obstacles
+        end
+
+        def security_fixes
+          fixed = missing_version(SECURE) or return []
+
+          [["MariaDB #{status.version} lacks the security fixes of May 2026: a machine that may join the cluster can " \
+            'run commands as mysql', "upgrade to MariaDB #{fixed} or later (docs/upgrades.md)"]]
+        end
+
+        def applier_settings
+          names = Tuning::Variables.new(@server).all.select(&:missed_by_appliers?).map(&:name).sort
+          return [] if names.empty?
+
+          [["its appliers have missed a SET GLOBAL, so a statement may fail only on some members: #{names.join(', ')}",
+            "put the values into override_options, and run 'puppet galera restart'"]]
         end
 
         def appliers

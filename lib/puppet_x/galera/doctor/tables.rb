@@ -2,6 +2,7 @@
 
 require_relative '../backup/unreplicated_tables'
 require_relative '../mariadb/catalog'
+require_relative '../mariadb/session'
 
 module PuppetX
   module Galera

@@ -1,0 +1,244 @@
+# frozen_string_literal: true
+
+# Run by tools/test-transfer.
+require_relative '../support/transfer_cluster'
+require 'puppet_x/galera/doctor/member_checks'
+
+RSpec.describe "a full state transfer on a site's own machines" do
+  attr_reader :cluster
+
+  before(:all) do
+    File.write('/srv/keys.txt', "1;#{'ab' * 32}\n")
+    @cluster = TransferCluster.new('plugin_load_add = file_key_management;simple_password_check',
+                                   'file_key_management_filename = /srv/keys.txt', 'innodb_encrypt_tables = ON',
+                                   'innodb_encrypt_log = ON', 'thread_handling = pool-of-threads')
+  end
+
+  before do
+    File.write(TransferCluster::LOG, '')
+    sql('CREATE OR REPLACE DATABASE shop; CREATE TABLE shop.t (id SERIAL PRIMARY KEY); INSERT INTO shop.t VALUES ()')
+  end
+
+  after do
+    [3, 2].each { |number| cluster.stop(number) }
+    FileUtils.rm_rf([TransferCluster::SITE, '/srv/db2', '/srv/db3'])
+    cluster.await { cluster.synced?(1) }
+    cluster.sql(1, "SET GLOBAL max_connections = 151; SET GLOBAL wsrep_mode = ''")
+    cluster.renew_account
+  end
+
+  def sql(statements, on: 1)
+    cluster.sql(on, statements).tap { |output| expect(output).not_to include('ERROR') }
+  end
+
+  def errors(number)
+    [1, number].flat_map { |one| cluster.log(one).lines.grep(/\berror|fail|denied|rm: |line \d/i).first(8) }.join
+  end
+
+  def expect_join(number = 2)
+    expect(cluster.join(number)).to be(true), -> { errors(number) }
+  end
+
+  def expect_same(query = 'SELECT * FROM shop.t')
+    expect(sql(query, on: 2)).to eq(sql(query))
+  end
+
+  # Runs the statements again and again, with a number in place of #. A paused donor refuses DDL.
+  def with_job(statements, on:)
+    IO.popen([*cluster.client(on), '--force', '--unbuffered', 'shop', { err: File::NULL }], 'r+') do |client|
+      job = Thread.new { (1..).each { |n| client.puts("#{statements.gsub('#', n.to_s)}; SELECT 1;") || client.gets } }
+      yield
+    ensure
+      job.kill.join
+      client.close_write
+      client.read
+    end
+  end
+
+  def findings
+    found = PuppetX::Galera::Doctor::MemberChecks.new(cluster.server, 'peers' => []).call
+    (found['findings'] + found['unchecked']).select { |one| one['check'].start_with?('transfer') }
+                                            .map { |one| one['text'] }
+  end
+
+  { 'a filter' => "[mariabackup]\ntables-exclude = shop.t",
+    'a login' => "[mariabackup]\nuser = nightly\npassword = other",
+    'the login and host of clients' => "[client]\nuser = monitor\npassword = other\nhost = 127.0.0.9\nprotocol = tcp",
+    'the options of XtraBackup' =>
+      "[xtrabackup]\ncompress = quicklz\nencrypt = AES256\nunknown = 1\ninno-backup-opts = --databases=mysql" }
+    .each do |what, text|
+    it "ignores #{what} in an option file" do
+      File.write(TransferCluster::SITE, "#{text}\n")
+      expect_join
+      expect_same
+      expect(cluster.log(2)).to include('openssl-listen')
+    end
+  end
+
+  it "keeps the site's files, and removes a schema that the cluster has dropped", :quick do
+    File.write(TransferCluster::SITE, "[sst]\ncpat = .*[.]ibd$\n[mariabackup]\ntables-exclude = shop.t\npassword = x\n")
+    own = %w[keys.txt tables.enc server_audit.log.1 audit/today .snapshot/hourly.0/ibdata1]
+    files = [*own, 'gone/t.frm'].map { |name| cluster.path(2, "/var/lib/mysql/#{name}") }
+    files.each { |file| FileUtils.mkdir_p(File.dirname(file)) && File.write(file, 'x') }
+    with_job('CREATE OR REPLACE TABLE work (id INT PRIMARY KEY); DO SLEEP(0.2)', on: 1) { expect_join }
+    expect(files.reject { |file| File.exist?(file) }).to eq([files.last])
+    expect_same
+  end
+
+  it 'outlasts TRUNCATE, instant ALTER TABLE and new accounts on another member' do
+    sql('CREATE TABLE shop.work (id SERIAL PRIMARY KEY)')
+    expect_join(3)
+    job = 'TRUNCATE work; INSERT INTO work VALUES (); ALTER TABLE t ADD c# TINYINT; CREATE ROLE r#; DO SLEEP(0.2)'
+    with_job(job, on: 3) { expect_join }
+    expect_same("SELECT * FROM shop.t, shop.work; SELECT COUNT(*) FROM mysql.user WHERE is_role = 'Y'")
+    expect(sql('SELECT @@wsrep_sst_method')).to eq('mariabackup')
+  end
+
+  it 'has all rows of replicated MyISAM and Aria tables', :wsrep_mode do
+    File.write(TransferCluster::SITE, "[mysqld]\nwsrep_mode = REPLICATE_MYISAM,REPLICATE_ARIA\n")
+    tables = { 'a' => 'MyISAM', 'b' => 'Aria TRANSACTIONAL=0', 'c' => 'Aria TRANSACTIONAL=1' }
+    sql("SET GLOBAL wsrep_mode = 'REPLICATE_MYISAM,REPLICATE_ARIA'")
+    tables.each { |name, engine| sql("CREATE TABLE shop.#{name} (id INT PRIMARY KEY) ENGINE=#{engine}") }
+    sql(Array.new(200) { |n| "CREATE TABLE shop.idle#{n} (id INT) ENGINE=MyISAM;" }.join)
+    expect_join(3)
+    job = tables.keys.map { |name| "INSERT INTO #{name} VALUES (#)" }.join(';')
+    with_job(job, on: 3) { with_job("#{job.gsub('#', '-#')}; DO SLEEP(0.05)", on: 1) { expect_join } }
+    tables.each_key { |name| expect_same("SELECT COUNT(id + 0), SUM(id) FROM shop.#{name}") }
+    expect(sql('CHECK TABLE shop.a, shop.b, shop.c', on: 2).scan(/status\tOK/).size).to eq(3)
+  end
+
+  it 'ends although waiting commits fill a small thread pool, and restores its settings' do
+    sql('SET GLOBAL thread_pool_max_threads = 8')
+    busy = (1..40).reduce(-> { expect_join }) do |inner, _|
+      -> { with_job('INSERT INTO t VALUES ()', on: 1, &inner) }
+    end
+    expect(&busy).not_to(change { sql("SHOW GLOBAL VARIABLES LIKE 'thread_pool%'") })
+    expect_same('SELECT COUNT(*) FROM shop.t')
+  ensure
+    sql('SET GLOBAL thread_pool_max_threads = DEFAULT')
+  end
+
+  it 'replaces a table with DATA DIRECTORY' do
+    expect_join
+    sql("CREATE TABLE shop.cold (id SERIAL PRIMARY KEY) DATA DIRECTORY = '/srv/cold'")
+    expect_same('SELECT * FROM shop.cold')
+    cluster.stop(2)
+    sql('INSERT INTO shop.cold VALUES ()')
+    expect_join
+    sql('ALTER TABLE shop.cold FORCE')
+    expect_same('SELECT * FROM shop.cold')
+  end
+
+  it 'leaves out a folder of root, and copies more files than the soft limit allows' do
+    Dir.mkdir('/var/lib/mysql/_private', 0o700)
+    sql('CREATE TABLE shop.many (id INT PRIMARY KEY) PARTITION BY HASH (id) PARTITIONS 400')
+    launcher = "#{TransferCluster::LIBEXEC}/sst/wsrep_sst_mariabackup"
+    File.write(launcher, %(#!/bin/sh\nulimit -Sn 300\nexec /usr/bin/wsrep_sst_mariabackup "$@"\n), perm: 0o755)
+    expect_join
+  ensure
+    FileUtils.rm_rf([launcher, '/var/lib/mysql/_private'])
+  end
+
+  it 'works where passwords expire' do
+    sql("UPDATE mysql.global_priv SET Priv = JSON_SET(Priv, '$.password_last_changed', 1) " \
+        "WHERE User LIKE 'galera_sst%'; ALTER USER root@localhost PASSWORD EXPIRE NEVER; " \
+        'SET GLOBAL default_password_lifetime = 1; FLUSH PRIVILEGES')
+    expect_join
+  ensure
+    sql('SET GLOBAL default_password_lifetime = 0')
+  end
+
+  describe 'whose joiner freezes in the last phase' do
+    before do
+      sql(Array.new(900) { |n| "CREATE VIEW shop.v#{n} AS SELECT '#{'x' * 30_000}' a;" }.join)
+      @joiner = Thread.new { cluster.join(2) }
+      Timeout.timeout(120) { sleep(0.002) until File.binread(TransferCluster::LOG).include?('Provider paused') }
+      signal_receiver('-STOP')
+    end
+
+    def signal_receiver(signal)
+      system('pkill', signal, '--full', '^[^ ]*mbstream -x', exception: true)
+    end
+
+    def expect_write
+      Timeout.timeout(90) { sql('INSERT INTO shop.t VALUES ()') }
+    end
+
+    it 'lets the donor take writes again' do
+      expect_write
+      signal_receiver('-CONT')
+      expect(@joiner.value).to be false
+      expect(cluster.log(1)).to include('the copy has stalled')
+    end
+
+    it 'leaves the donor whole if the joiner then dies' do
+      Process.kill('KILL', cluster.pid(2))
+      expect(@joiner.value).to be false
+      expect_write
+      expect_join
+    end
+  end
+
+  describe 'that cannot succeed' do
+    it "is found by the doctor, and has the donor's error, without a free connection" do
+      expect(findings).to eq([])
+      sql('SET GLOBAL max_connections = 10')
+      pool = Array.new(9) { IO.popen([*cluster.client(1), '--unbuffered'], 'r+') }
+      pool.each { |client| client.puts('SELECT 1;') || client.gets }
+      expect(findings).to match([/of its 10 connections/])
+      expect(cluster.join(2)).to be false
+      expect(cluster.failure(2)).to include('side' => 'donor', 'donor' => 'db1', 'cause' => 'connections')
+    ensure
+      pool&.each(&:close)
+    end
+
+    it 'fails on DDL if the account may not pause the donor', :wsrep_mode do
+      sql('REVOKE SUPER ON *.* FROM galera_sst_0_1@localhost')
+      expect(findings).to match([/lacks SUPER/])
+      with_job('ALTER TABLE t ADD c# TINYINT; DO SLEEP(0.2)', on: 1) { expect(cluster.join(2)).to be false }
+      expect(cluster.failure(2)).to include('side' => 'donor', 'cause' => 'account')
+      TransferCluster::ACCOUNT.update(cluster.server)
+      expect(findings).to eq([])
+    end
+
+    it 'gives way to CREATE TABLE with a slow SELECT on the donor' do
+      with_job('CREATE TABLE copy# (PRIMARY KEY (id)) SELECT id, SLEEP(3) FROM t', on: 1) do
+        expect(cluster.join(2)).to be false
+      end
+      expect(cluster.failure(2)).to include('side' => 'donor', 'cause' => 'statement')
+      expect_join
+    end
+
+    it "has the joiner's error" do
+      FileUtils.mkdir_p(cluster.path(2, '/var/lib/mysql/_of_root/folder'))
+      sql('CREATE DATABASE _of_root')
+      expect(cluster.join(2)).to be false
+      expect(cluster.failure(2)).to include('side' => 'joiner', 'error' => /_of_root/), -> { errors(2) }
+    ensure
+      sql('DROP DATABASE _of_root')
+    end
+
+    it 'is found by the doctor for a locked account, a closed tmpdir and a script that avoids the wrappers' do
+      sql('ALTER USER galera_sst_0_1@localhost ACCOUNT LOCK')
+      File.write(TransferCluster::SITE, "[mariabackup]\ntmpdir = /root\n")
+      script = File.read('/usr/bin/wsrep_sst_mariabackup')
+      File.write('/usr/bin/wsrep_sst_mariabackup', script.gsub(/\bfind /, '/usr/bin/find '))
+      expect(findings).to contain_exactly(/cannot log in.*4151/, %r{/root}, /wrapper of find/)
+    ensure
+      File.write('/usr/bin/wsrep_sst_mariabackup', script)
+    end
+
+    it 'is found by the doctor for too many files, who then does not advise mariabackup' do
+      sql('SET GLOBAL wsrep_sst_method = rsync')
+      expect(findings).to match([/uses rsync/])
+      cluster.server.command.run_beside('prlimit', "--pid=#{cluster.pid(1)}", '--nofile=1000')
+      FileUtils.touch(files = Array.new(1000) { |n| "/var/lib/mysql/shop/#{n}.ibd" })
+      expect(findings).to match([/uses rsync.*mariabackup would fail.*may open 1000/])
+      sql('SET GLOBAL wsrep_sst_method = mariabackup')
+      expect(findings).to match([/may open 1000/])
+    ensure
+      FileUtils.rm_f([*files])
+      sql('SET GLOBAL wsrep_sst_method = mariabackup')
+    end
+  end
+end
