@@ -25,7 +25,7 @@ end
 
 def connect(address, **options)
   options.update(sslca: SETTINGS['ca'], sslverify: true) if SETTINGS['ca']
-  Mysql2::Client.new(host: address, username: 'outside', password: 'outside', database: 'outside', **options)
+  Mysql2::Client.new(host: address, username: 'outside', password: 'Of-the-lab-1', database: 'outside', **options)
 end
 
 def write(address)

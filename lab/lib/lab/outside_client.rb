@@ -18,7 +18,7 @@ module Lab
       CREATE DATABASE IF NOT EXISTS outside;
       CREATE TABLE IF NOT EXISTS outside.writes (address VARCHAR(40) PRIMARY KEY, at DOUBLE);
       CREATE TABLE IF NOT EXISTS outside.orders (id BIGINT PRIMARY KEY);
-      CREATE USER IF NOT EXISTS outside@'%' IDENTIFIED BY 'outside';
+      CREATE USER IF NOT EXISTS outside@'%' IDENTIFIED BY 'Of-the-lab-1';
       GRANT SELECT, INSERT, UPDATE, DELETE ON outside.* TO outside@'%'
     SQL
 

@@ -42,8 +42,7 @@ module Lab
       Disk.with_gigabytes(24) { cluster.fresh(count: names.length, installed: true) }
       cluster.renew([replica.name], installed: true)
       FileUtils.rm_rf(Dir.glob("#{Settings.repository_dir}/*"))
-      servers.each { |machine| SmallMemory.show(machine, 4096) }
-      renew_certificate
+      furnish
       yield
       seed_replica(cluster.server.machine)
     end
@@ -68,6 +67,11 @@ module Lab
     end
 
     private
+
+    def furnish
+      servers.each { |machine| SmallMemory.show(machine, 4096) }
+      renew_certificate
+    end
 
     def authority
       path = Settings.path('certificates', 'site')

@@ -19,7 +19,7 @@ module Lab
       end
     end
 
-    # Without the module's check, db3 becomes Synced and cannot open the table.
+    # Without the donor's pause, db3 becomes Synced and cannot open the table.
     def expect_transfer_to_outlast_ddl
       as_root(member(1), 'CREATE TABLE lab.altered (id INT PRIMARY KEY)')
       stop_for_full_transfers(3)

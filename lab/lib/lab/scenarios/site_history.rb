@@ -1,0 +1,139 @@
+# frozen_string_literal: true
+
+require_relative '../example_setup'
+
+# Transfers and settings on machines that have files, plugins and jobs of the site.
+module Lab
+  # What they need.
+  class Scenario
+    private
+
+    def expect_site_files(machines = cluster.members)
+      lost = SiteHistory.lost_files(machines)
+      expect lost.empty?, "the site's files are gone: #{lost.join(', ')}"
+    end
+
+    def full_transfers
+      cluster.members.sum { |machine| machine.run('journalctl', '--output=cat').scan('Proceeding with SST').size }
+    end
+
+    # With this mark, a member needs all data.
+    def cut_all_for_two_transfers
+      before = full_transfers
+      [3, 2].each do |number|
+        member(number).run('sh', '-c', 'echo contained >/var/lib/mysql/galera-needs-transfer && sync -f /var/lib/mysql')
+      end
+      Machine.cut(cluster.members)
+      boot(*cluster.members)
+      wait_until_restored
+      count = full_transfers - before
+      expect count == 2, "there were #{count} full transfers"
+    end
+
+    # As docs/module-upgrades.md has it
+    def expect_way_to_missing_table
+      as_root(member(1), 'SET wsrep_on = OFF; CREATE TABLE lab.left_out (id INT PRIMARY KEY)')
+      expect planned('compare', exit_code: 2).include?('left_out'), 'compare does not name a missing table'
+      [2, 3].each do |number|
+        result = galera('rebuild', Settings::CLUSTER, member(number).certname, '--from', member(1).certname, '--yes')
+        expect result.ok?, "the rebuild has failed: #{result.out}#{result.err}"
+      end
+      expect_everywhere 'SELECT COUNT(*) FROM lab.left_out', /\A0\z/
+    end
+
+    def doctors_codes
+      JSON.parse(galera('doctor', Settings::CLUSTER, '--render-as', 'json').out)
+          .values_at('findings', 'unchecked').flatten.map { |one| one['code'] || one['check'] }.uniq
+    end
+  end
+
+  Scenario.define 'site-with-history', 'a power cut with two full transfers, a backup and a restore lose nothing' do
+    self.class.spoilt = true
+    site = ExampleSetup.new(self.class.platforms)
+    cluster.choose_platforms(site.platforms)
+    site.form(cluster) do
+      site.declare(server.environment)
+      2.times { expect_ok run_on(cluster.members) }
+    end
+    workload = site.workload(Random.new(0))
+    keep_ledger(ledger: workload) do
+      workload.wait_for_rows(Scenario::ROWS)
+      cut_all_for_two_transfers
+      await_status(/\A\S+ healthy/)
+      planned('backup')
+      workload.wait_for_rows(Scenario::ROWS)
+    end
+    note planned('compare').lines.first
+    codes = doctors_codes
+    expect codes.grep(/transfer|applier|security|member/).empty?, "the doctor finds #{codes}"
+    planned('restore', '--latest', '--yes')
+    await_status(/\A\S+ healthy/)
+    expect_all_rows(workload)
+    note planned('compare').lines.first
+    expect_site_files([*cluster.members, site.replica])
+  ensure
+    cluster.remove([site.replica])
+    declare
+  end
+
+  Scenario.define 'transfers-from-0.6.0', "after one agent run and no restart, a transfer suits the site's files" do
+    server.install_module(EarlierRelease.find('dbb36783'))
+    fresh_cluster
+    self.class.spoilt = true
+    declare_node(Scenario::DEFAULT_MEMBER)
+    expect_ok [orchestrator_run, *run_together]
+    cluster.members.each { |machine| SiteHistory.give_files(machine, SiteHistory::FOR_OWN_TOOLS) }
+    server.install_module(Release.find)
+    keep_ledger do |ledger|
+      expect_databases_untouched { expect_ok [orchestrator_run, *run_together] }
+      expect_everywhere "SELECT MAX(Super_priv) FROM mysql.user WHERE User LIKE 'galera_sst%'", /\AY\z/
+      stop_for_full_transfers(3)
+      wait_until_restored
+      ledger.wait_for_rows(Scenario::ROWS)
+    end
+    expect_site_files
+    expect_way_to_missing_table
+  ensure
+    server.install_module(Release.find)
+    declare
+  end
+
+  Scenario.define 'transfer-error', "the status quotes the donor's error, attempts slow down, and rsync is a way out" do
+    formed_cluster(Scenario::BY_BACKUP)
+    self.class.spoilt = true
+    keep_ledger do |ledger|
+      [1, 2].each do |number|
+        member(number).write('/etc/mysql/conf.d/site.cnf', "[sst]\ninno-backup-opts = --misspelt\n")
+      end
+      stop_for_full_transfers(3)
+      note await_status(/on the donor db\d\S+: .*unknown option '--misspelt'/, /attempts are now \d+ s apart/)
+      await_journal(member(3), Settings::MARIADB_UNIT, /the next attempt waits/)
+      change(Scenario::BY_BACKUP.merge('member_parameters' => { 'wsrep_sst_method' => 'rsync', 'wait' => 10 }))
+      run_on(cluster.members)
+      wait_until_restored
+      ledger.wait_for_rows(Scenario::ROWS)
+      Shell.wait_until('all to use rsync', seconds: 300, every: 2) do
+        cluster.members.all? { |machine| machine.try('mariadb', '-e', 'SELECT @@wsrep_sst_method').out['rsync'] }
+      end
+      await_end_of_work
+    end
+  end
+
+  Scenario.define 'setting-reaches-appliers', 'after innodb_strict_mode = 0, all members create a wide table' do
+    formed_cluster(Scenario::BY_BACKUP)
+    self.class.spoilt = true
+    as_root(member(2), 'SET GLOBAL innodb_strict_mode = 0')
+    expect doctors_codes.include?('applier_settings'), 'the doctor misses a SET GLOBAL'
+    before = database_pids.values
+    change(Scenario::BY_BACKUP.merge('member_parameters' => {
+                                       'wsrep_sst_method' => 'mariabackup',
+                                       'override_options' => { 'mysqld' => { 'innodb_strict_mode' => 0 } }
+                                     }))
+    expect_ok run_on(cluster.members)
+    Shell.wait_until('all to restart', seconds: 300, every: 2) { (database_pids.values & before).empty? }
+    wait_until_restored
+    columns = (1..60).map { |number| "c#{number} VARCHAR(50)" }.join(', ')
+    as_root(member(1), "CREATE TABLE shop.wide (id SERIAL, #{columns}) CHARSET utf8mb4; INSERT shop.wide VALUES ()")
+    expect_everywhere 'SET wsrep_sync_wait = 1; SELECT COUNT(*) FROM shop.wide', /\A1\z/
+  end
+end
