@@ -23,6 +23,8 @@ class TransferCluster
   SH
   ACCOUNT = PuppetX::Galera::SstAccount.new('galera_sst_0_1')
 
+  attr_writer :joiner_settings
+
   def self.install_scripts
     raise 'run this through tools/with-mariadb' unless File.directory?('/opt/rspec')
 
@@ -155,7 +157,7 @@ class TransferCluster
       wsrep_provider_options = "gcache.size=16M;gmcast.listen_addr=tcp://127.0.1.#{number}:4567;pc.weight=#{number == 1 ? 3 : 1}"
       wsrep_sst_method = mariabackup
       wsrep_sst_donor = db1
-      #{@settings.join("\n")}
+      #{[*@settings, *@joiner_settings].join("\n")}
       [sst]
       encrypt = 3
       ssl-mode = VERIFY_IDENTITY

@@ -44,9 +44,15 @@ RSpec.describe "a full state transfer on a site's own machines" do
   end
 
   # Runs the statements again and again, with a number in place of #. A paused donor refuses DDL.
-  def with_job(statements, on:)
+  def with_job(statements, on:, rest: 0)
     IO.popen([*cluster.client(on), '--force', '--unbuffered', 'shop', { err: File::NULL }], 'r+') do |client|
-      job = Thread.new { (1..).each { |n| client.puts("#{statements.gsub('#', n.to_s)}; SELECT 1;") || client.gets } }
+      job = Thread.new do
+        (1..).each do |number|
+          client.puts("#{statements.gsub('#', number.to_s)}; SELECT 1;")
+          client.gets
+          sleep(rest)
+        end
+      end
       yield
     ensure
       job.kill.join
@@ -110,7 +116,7 @@ RSpec.describe "a full state transfer on a site's own machines" do
   it 'ends although waiting commits fill a small thread pool, and restores its settings' do
     sql('SET GLOBAL thread_pool_max_threads = 8')
     busy = (1..40).reduce(-> { expect_join }) do |inner, _|
-      -> { with_job('INSERT INTO t VALUES ()', on: 1, &inner) }
+      -> { with_job('INSERT INTO t VALUES ()', on: 1, rest: 0.05, &inner) }
     end
     expect(&busy).not_to(change { sql("SHOW GLOBAL VARIABLES LIKE 'thread_pool%'") })
     expect_same('SELECT COUNT(*) FROM shop.t')
@@ -127,6 +133,18 @@ RSpec.describe "a full state transfer on a site's own machines" do
     expect_join
     sql('ALTER TABLE shop.cold FORCE')
     expect_same('SELECT * FROM shop.cold')
+  end
+
+  it "uses the joiner's own folders for InnoDB and Aria, and keeps other files there" do
+    names = %w[innodb_data_home_dir innodb_log_group_home_dir innodb_undo_directory aria_log_dir_path]
+    cluster.joiner_settings = names.map { |name| "#{name} = /srv/cold" }
+    expect_join
+    File.write(cluster.path(2, '/srv/cold/notes'), 'x')
+    expect_join
+    expect_same
+    expect(Dir.children(cluster.path(2, '/srv/cold'))).to include('ibdata1', 'ib_logfile0', 'notes')
+  ensure
+    cluster.joiner_settings = nil
   end
 
   it 'leaves out a folder of root, and copies more files than the soft limit allows' do

@@ -11,6 +11,7 @@ RSpec.describe 'files/mariadb-backup-for-sst' do
 
   before do
     FileUtils.mkdir_p(%w[bin sst .sst data/shop data/old data/logs].map { |name| "#{folder}/#{name}" })
+    FileUtils.touch("#{folder}/.sst/backup-my.cnf")
     touch('11:00', 'shop/db.opt', 'old/t.frm', 'shop', 'old')
     File.write("#{folder}/bin/mbstream", "#!/bin/sh\necho $2\n", perm: 0o755)
     File.write("#{folder}/bin/my_print_defaults", "#!/bin/sh\n", perm: 0o755)
@@ -57,6 +58,12 @@ RSpec.describe 'files/mariadb-backup-for-sst' do
     let(:stage) { 'BACKUP STAGE FLUSH' }
 
     it('accepts earlier DDL') { expect(call('--backup').first).to eq(0) }
+  end
+
+  it 'finds a key whose path is relative to the data directory' do
+    File.write("#{folder}/.sst/backup-my.cnf", "file_key_management_filename=a\nfile_key_management_filekey=FILE:/b\n")
+    call('--prepare')
+    expect(File.read("#{folder}/.sst/backup-my.cnf").scan(/=(.*)/)).to eq([['../a'], ['FILE:/b']])
   end
 
   it 'ignores a time in the future' do

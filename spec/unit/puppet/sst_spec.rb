@@ -9,7 +9,7 @@ require_relative '../../support/native_library'
 # files; the database server is a double.
 RSpec.describe 'The types of state transfers' do
   let(:variables) { +"wsrep_provider_options\tVARCHAR\tNO\t\n" }
-  let(:privileges) { +'RELOAD, PROCESS, SUPER, LOCK TABLES, BINLOG MONITOR' }
+  let(:privileges) { +'RELOAD, PROCESS, SUPER, LOCK TABLES, BINLOG MONITOR, CONNECTION ADMIN' }
   let(:directory) { Dir.mktmpdir }
   let(:server) { instance_double(PuppetX::Galera::Server, status: synced, admits?: true) }
   let(:synced) do

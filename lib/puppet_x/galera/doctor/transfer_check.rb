@@ -61,7 +61,7 @@ module PuppetX
           own = @server.configured('wsrep_sst_auth') if @server.execute("SELECT @@wsrep_sst_auth > '';\n").strip == '1'
           shared = try_login(script_option('wsrep_sst_auth', 'sst').to_s, SstAccount::PRIVILEGES)
           shared.product(["run 'puppet agent -t' on the members, which repairs or replaces the account"]) +
-            (own ? try_login(own, SstAccount::PRIVILEGES - ['SUPER']) : []).product(['remove your wsrep_sst_auth'])
+            (own ? try_login(own, SstAccount::TO_COPY) : []).product(['remove your wsrep_sst_auth'])
         end
 
         def try_login(auth, privileges)

@@ -13,7 +13,8 @@ module PuppetX
       # Their names
       def self.in(datadir)
         Dir.children(datadir).select do |name|
-          name.b.match?(OF_SITE) || !(of_server?(name) || data_folder?(File.join(datadir, name)))
+          path = File.join(datadir, name)
+          name.b.match?(OF_SITE) || !(File.directory?(path) ? data_folder?(path) : of_server?(name))
         end
       end
 
@@ -22,7 +23,7 @@ module PuppetX
       end
 
       def self.data_folder?(path)
-        return false unless File.directory?(path)
+        return true if File.basename(path).start_with?('#')
 
         names = Dir.children(path)
         names.empty? || !File.size?(File.join(path, 'db.opt')).nil? || names.any? { |name| of_server?(name) }

@@ -12,8 +12,9 @@ module PuppetX
     class SstAccount
       NAME = /\A[A-Za-z0-9_]{1,64}\z/.freeze
       SECRET_LENGTH = 40
-      # With SUPER, files/run-backup makes a donor pause.
-      PRIVILEGES = ['RELOAD', 'PROCESS', 'LOCK TABLES', 'BINLOG MONITOR', 'SUPER'].freeze
+      TO_COPY = ['RELOAD', 'PROCESS', 'LOCK TABLES', 'BINLOG MONITOR'].freeze
+      # With the last two, files/run-backup makes a donor pause.
+      PRIVILEGES = [*TO_COPY, 'SUPER', 'CONNECTION ADMIN'].freeze
       # 1 if the server validates passwords and therefore refuses hashes. The other members apply them all the same, so
       # the statement must not be tried there.
       NO_HASHES = 'SELECT @@strict_password_validation AND EXISTS (SELECT 1 FROM information_schema.PLUGINS ' \
@@ -43,7 +44,7 @@ module PuppetX
         "#{name}:#{secret}"
       end
 
-      # Up to release 0.6.0, an account had no SUPER, and its password could expire.
+      # Up to release 0.6.0, an account could only copy, and its password could expire.
       def outdated?(server)
         exist?(server) && SstAccount.missing(PRIVILEGES, server.execute("SHOW GRANTS FOR #{quoted};\n")).any?
       end

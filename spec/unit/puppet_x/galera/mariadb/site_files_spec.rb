@@ -6,7 +6,7 @@ require 'puppet_x/galera/mariadb/site_files'
 
 RSpec.describe PuppetX::Galera::SiteFiles do
   of_site = ['keys.txt', 'tables.enc', 'galera-cert.pem', 'server_audit.log.1', 'slow.log.20260101',
-             'audit/today', 'tls/galera.key', 'hidden/.key', '.snapshot/hourly/ibdata1', '.zfs/', 'lost+found/',
+             'audit/today', 'galera-tls/a.key', 'hidden/.key', '.snapshot/hourly/ibdata1', '.zfs/', 'lost+found/',
              'debian-10.11.flag', "two\nlines ü"]
   of_server = %w[ibdata1 ib_logfile0 undo001 aria_log.00000001 aria_log_control bin.000012 bin.000012.idx bin.index
                  master.info relay-log-shop.info mysql_upgrade_info xtrabackup_info donor_galera_info galera-ready
