@@ -115,7 +115,7 @@ RSpec.describe 'galera' do
     let(:facts) { { 'galera_apparmor' => true } }
     let(:rules) { '/var/lib/galera-member/apparmor' }
 
-    it 'lets a confined mariadbd read the key, be loaded with a snapshot and run transfers of state' do
+    it 'lets a confined mariadbd read the key and be loaded with a snapshot, and run no further program' do
       is_expected.to contain_file(rules)
         .with_content(%r{^/var/lib/galera-member/tls/\* r,$}).with_content(%r{^/run/galera-load/\*\* rwk,$})
         .without_content(/x,$/)

@@ -91,7 +91,7 @@ RSpec.describe 'galera::member' do
     .each do |what, (given, packages, site, more_facts)|
     context what do
       let(:post_condition) { site }
-      let(:facts) { super().merge(more_facts.to_h) }
+      let(:facts) { more_facts.to_h }
 
       it "has the sst_packages #{packages.inspect}" do
         params.merge!(given)

@@ -100,7 +100,7 @@ RSpec.describe "a full state transfer on a site's own machines" do
     expect(sql('SELECT @@wsrep_sst_method')).to eq('mariabackup')
   end
 
-  it 'has all rows of replicated MyISAM and Aria tables', :wsrep_mode do
+  it 'has all rows of replicated MyISAM and Aria tables', :recent do
     File.write(TransferCluster::SITE, "[mysqld]\nwsrep_mode = REPLICATE_MYISAM,REPLICATE_ARIA\n")
     tables = { 'a' => 'MyISAM', 'b' => 'Aria TRANSACTIONAL=0', 'c' => 'Aria TRANSACTIONAL=1' }
     sql("SET GLOBAL wsrep_mode = 'REPLICATE_MYISAM,REPLICATE_ARIA'")
@@ -210,7 +210,7 @@ RSpec.describe "a full state transfer on a site's own machines" do
       pool&.each(&:close)
     end
 
-    it 'fails on DDL if the account may not pause the donor', :wsrep_mode do
+    it 'fails on DDL if the account may not pause the donor', :recent do
       sql('REVOKE SUPER ON *.* FROM galera_sst_0_1@localhost')
       expect(findings).to match([/lacks SUPER/])
       with_job('ALTER TABLE t ADD c# TINYINT; DO SLEEP(0.2)', on: 1) { expect(cluster.join(2)).to be false }
@@ -236,7 +236,7 @@ RSpec.describe "a full state transfer on a site's own machines" do
       sql('DROP DATABASE _of_root')
     end
 
-    it 'is found by the doctor for a locked account, a closed tmpdir and a script that avoids the wrappers' do
+    it 'is found by the doctor for a locked account, a closed tmpdir and a script that avoids the wrappers', :recent do
       sql('ALTER USER galera_sst_0_1@localhost ACCOUNT LOCK')
       File.write(TransferCluster::SITE, "[mariabackup]\ntmpdir = /root\n")
       script = File.read('/usr/bin/wsrep_sst_mariabackup')

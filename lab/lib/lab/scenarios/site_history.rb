@@ -68,6 +68,8 @@ module Lab
     expect codes.grep(/transfer|applier|security|member/).empty?, "the doctor finds #{codes}"
     planned('restore', '--latest', '--yes')
     await_status(/\A\S+ healthy/)
+    wait_for_watchers_runs_to_end # a comparison leaves out a member whose report is out of date
+    await_status(/\A\S+ healthy/, /\A(?!.*running +on)/m)
     expect_all_rows(workload)
     note planned('compare').lines.first
     expect_site_files([*cluster.members, site.replica])

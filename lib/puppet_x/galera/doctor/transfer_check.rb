@@ -56,23 +56,19 @@ module PuppetX
           connections + open_files + tmpdir + aborts
         end
 
-        # The script prefers the server's own setting. files/run-backup needs the account in [sst] all the same.
         def login
-          own = @server.configured('wsrep_sst_auth') if @server.execute("SELECT @@wsrep_sst_auth > '';\n").strip == '1'
-          shared = try_login(script_option('wsrep_sst_auth', 'sst').to_s, SstAccount::PRIVILEGES)
-          shared.product(["run 'puppet agent -t' on the members, which repairs or replaces the account"]) +
-            (own ? try_login(own, SstAccount::TO_COPY) : []).product(['remove your wsrep_sst_auth'])
+          login_faults.product(["run 'puppet agent -t' on the members, which repairs or replaces the account"])
         end
 
-        def try_login(auth, privileges)
-          user, _, password = auth.partition(':')
+        def login_faults
+          user, _, password = script_option('wsrep_sst_auth', 'sst').to_s.partition(':')
           return ['it has no account for transfers'] if user.empty?
 
           result = @server.command.run_beside(*Client.command(@server.socket, user: user), '--execute=SHOW GRANTS',
                                               env: { 'MYSQL_PWD' => password })
           return ["the account #{user} cannot log in (#{result.complaint})"] unless result.ok?
 
-          missing = SstAccount.missing(privileges, result.out)
+          missing = SstAccount.missing_privileges(result.out)
           missing.empty? ? [] : ["the account #{user} lacks #{missing.join(', ')}"]
         end
 

@@ -12,9 +12,8 @@ module PuppetX
     class SstAccount
       NAME = /\A[A-Za-z0-9_]{1,64}\z/.freeze
       SECRET_LENGTH = 40
-      TO_COPY = ['RELOAD', 'PROCESS', 'LOCK TABLES', 'BINLOG MONITOR'].freeze
       # With the last two, files/run-backup makes a donor pause.
-      PRIVILEGES = [*TO_COPY, 'SUPER', 'CONNECTION ADMIN'].freeze
+      PRIVILEGES = ['RELOAD', 'PROCESS', 'LOCK TABLES', 'BINLOG MONITOR', 'SUPER', 'CONNECTION ADMIN'].freeze
       # 1 if the server validates passwords and therefore refuses hashes. The other members apply them all the same, so
       # the statement must not be tried there.
       NO_HASHES = 'SELECT @@strict_password_validation AND EXISTS (SELECT 1 FROM information_schema.PLUGINS ' \
@@ -22,10 +21,10 @@ module PuppetX
 
       attr_reader :name
 
-      # Those of +privileges+ that the output of SHOW GRANTS lacks
-      def self.missing(privileges, grants)
+      # +grants+: the output of SHOW GRANTS.
+      def self.missing_privileges(grants)
         granted = grants.scan(/^GRANT (.*?) ON \*\.\* /).join(', ').split(', ')
-        granted.include?('ALL PRIVILEGES') ? [] : privileges - granted
+        granted.include?('ALL PRIVILEGES') ? [] : PRIVILEGES - granted
       end
 
       def initialize(name)
@@ -46,7 +45,7 @@ module PuppetX
 
       # Up to release 0.6.0, an account could only copy, and its password could expire.
       def outdated?(server)
-        exist?(server) && SstAccount.missing(PRIVILEGES, server.execute("SHOW GRANTS FOR #{quoted};\n")).any?
+        exist?(server) && SstAccount.missing_privileges(server.execute("SHOW GRANTS FOR #{quoted};\n")).any?
       end
 
       def update(server)
