@@ -15,7 +15,7 @@ module Lab
     BY_BACKUP = WHOLE.merge('member_parameters' => { 'wsrep_sst_method' => 'mariabackup' },
                             'more_packages' => ['mariadb-backup']).freeze
     PLANTED = 'a-secret-that-was-planted'
-    PRIVILEGES = 'RELOAD, PROCESS, LOCK TABLES, BINLOG MONITOR ON *.*'
+    PRIVILEGES = 'RELOAD, PROCESS, SUPER, LOCK TABLES, BINLOG MONITOR, CONNECTION ADMIN ON *.*'
 
     private
 
