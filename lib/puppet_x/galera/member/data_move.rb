@@ -21,10 +21,10 @@ module PuppetX
           move(movable(from), from: from, to: to)
         end
 
-        # Like `call`, but the site's files stay. A tablespace may have any name: +staging+ has the new data's.
+        # Like `call`, but the site's files stay. What the new data in +staging+ has, too, is not the site's.
         def vacate(datadir, to:, staging:)
           names = movable(datadir)
-          replaced = names.select { |name| File.file?(File.join(staging, name)) }
+          replaced = names.select { |name| data?(File.join(staging, name)) }
           move(names - (SiteFiles.in(datadir) - replaced), from: datadir, to: to)
         end
 
@@ -40,6 +40,13 @@ module PuppetX
 
         def movable(folder)
           Dir.children(folder).reject { |name| name.b.match?(SiteFiles::OF_SITE) }
+        end
+
+        # A backup has an empty db.opt for each folder that was empty.
+        def data?(path)
+          return File.file?(path) unless File.directory?(path)
+
+          Dir.children(path).any? { |name| File.size?(File.join(path, name)) }
         end
 
         # Root renames, because the data directory may have folders of root.

@@ -7,11 +7,14 @@ require 'puppet_x/galera/doctor/member_checks'
 RSpec.describe PuppetX::Galera::Doctor::MemberChecks do
   let(:tables) { instance_double(PuppetX::Galera::Doctor::Tables, unreplicated: [], without_key: []) }
 
-  before { allow(PuppetX::Galera::Doctor::Tables).to receive(:new).and_return(tables) }
+  before do
+    allow(PuppetX::Galera::Doctor::Tables).to receive(:new).and_return(tables)
+    allow_any_instance_of(PuppetX::Galera::Doctor::TransferCheck).to receive(:obstacles).and_return([])
+  end
 
   def result(**fields)
     status = PuppetX::Galera::Server::Status.new(cluster_status: 'Primary', local_state: 'Synced', cluster_size: 3,
-                                                 weight: 1, cluster_weight: 3, version: '10.11.9', **fields)
+                                                 weight: 1, cluster_weight: 3, version: '10.11.19', **fields)
     fake = instance_double(PuppetX::Galera::Server, status: status, options: [], datadir: '/none', execute: '',
                                                     command: PuppetX::Galera::ServerCommand.new('mariadb'))
     described_class.new(fake, { 'peers' => [] }).call
@@ -41,7 +44,8 @@ RSpec.describe PuppetX::Galera::Doctor::MemberChecks do
     it "advises #{fixed.first || 'nothing'} for sequences on #{version} with log_bin #{log}" do
       allow(tables).to receive(:sequences).and_return(['numbers'])
       allow(PuppetX::Galera::Doctor::Facts).to receive(:of).and_return('log_bin' => log)
-      expect(result(version: version)['findings'].map { |one| one['next'][/[\d.]+/] }).to eq(fixed)
+      found = result(version: version)['findings'].reject { |one| one['check'] == 'security_fixes' }
+      expect(found.map { |one| one['next'][/[\d.]+/] }).to eq(fixed)
     end
   end
 

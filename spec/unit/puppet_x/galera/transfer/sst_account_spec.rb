@@ -10,15 +10,15 @@ RSpec.describe PuppetX::Galera::SstAccount do
 
   let(:server) { instance_double(PuppetX::Galera::Server) }
 
-  it 'is made for the node itself, with what mariadb-backup needs and no more, by the hash of its secret' do
+  it 'is made for the node itself, with what a donor needs and no more, by the hash of its secret' do
     statements = nil
     allow(server).to receive(:execute) { |text| statements = text }
     name, secret = account.create(server).split(':')
     hash = Digest::SHA1.hexdigest(Digest::SHA1.digest(secret)).upcase
     expect([name, secret.length]).to eq(['galera_sst_0_1', 40])
     expect(statements).to eq(<<~SQL)
-      CREATE OR REPLACE USER 'galera_sst_0_1'@'localhost' IDENTIFIED BY PASSWORD '*#{hash}';
-      GRANT RELOAD, PROCESS, LOCK TABLES, BINLOG MONITOR ON *.* TO 'galera_sst_0_1'@'localhost';
+      CREATE OR REPLACE USER 'galera_sst_0_1'@'localhost' IDENTIFIED BY PASSWORD '*#{hash}' PASSWORD EXPIRE NEVER;
+      GRANT RELOAD, PROCESS, LOCK TABLES, BINLOG MONITOR, SUPER, CONNECTION ADMIN ON *.* TO 'galera_sst_0_1'@'localhost';
     SQL
   end
 
