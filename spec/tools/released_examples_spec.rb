@@ -32,7 +32,7 @@ RSpec.describe 'the examples of released versions' do
     profiles = undefined.map { |name| "class #{name} {}\n" }
     lacks_member = manifest.include?('galera::synced') && !manifest.include?('galera::member')
     member = lacks_member ? "class { 'galera::member': cluster => 'cluster_1' }\n" : ''
-    without_hiera = manifest.gsub(/lookup\('[\w:]+'\)/, "'a secret from Hiera, long enough'")
+    without_hiera = manifest.gsub(%r{lookup\('[\w:]+'\)|\bfile\('/root/[\w.]+'\)}, "'a secret from Hiera, long enough'")
     [*profiles, member, without_hiera.gsub("'…'", "'#{'0' * 64}'")].join
   end
 
@@ -79,10 +79,17 @@ RSpec.describe 'the examples of released versions' do
           [SITE_MODULES, File.join(@session.folder, 'modules'), File.join(PlanHelper::MODULE_ROOT, 'lab/modules')]
         end
 
+        def use_production_hiera
+          folder = File.join(@session.folder, 'examples/production')
+          File.write("#{folder}/data/secrets.yaml", { 'secrets::backup_key' => 'a secret, long enough' }.to_yaml)
+          Puppet[:hiera_config] = "#{folder}/hiera.yaml"
+        end
+
         examples['manifests'].each do |place, manifest|
           next unless compiled.add?([manifest, modules])
 
           it "compiles #{place}" do
+            use_production_hiera if manifest.include?('galera::site(')
             for_each_node(completed(manifest)).each { |one| expect { agent_catalog(one) }.not_to raise_error }
           end
         end

@@ -13,20 +13,20 @@ module Lab
       expect lost.empty?, "the site's files are gone: #{lost.join(', ')}"
     end
 
-    def full_transfers
+    def transfers_begun
       cluster.members.sum { |machine| machine.run('journalctl', '--output=cat').scan('Proceeding with SST').size }
     end
 
     # With this mark, a member needs all data.
     def cut_all_for_two_transfers
-      before = full_transfers
+      before = transfers_begun
       [3, 2].each do |number|
         member(number).run('sh', '-c', 'echo contained >/var/lib/mysql/galera-needs-transfer && sync -f /var/lib/mysql')
       end
       Machine.cut(cluster.members)
       boot(*cluster.members)
       wait_until_restored
-      count = full_transfers - before
+      count = transfers_begun - before
       expect count == 2, "there were #{count} full transfers"
     end
 
