@@ -82,6 +82,8 @@ RSpec.describe 'the examples of released versions' do
         def use_production_hiera
           folder = File.join(@session.folder, 'examples/production')
           File.write("#{folder}/data/secrets.yaml", { 'secrets::backup_key' => 'a secret, long enough' }.to_yaml)
+          site = "#{folder}/data/common.yaml"
+          File.write(site, File.read(site).sub('puppet.example.com', 'member.example.com')) # the node that is compiled
           Puppet[:hiera_config] = "#{folder}/hiera.yaml"
         end
 
