@@ -25,8 +25,8 @@ RSpec.describe 'the time line of a galera::cluster' do
     expect(events).to include(['db3.example.com', 'has joined'], ['db3.example.com', 'is Primary/Synced'])
 
     @cluster.see('db3.example.com', server: 'failed', cluster_status: nil, local_state: nil, sql: 'none')
-    await(nil, 'The cluster is degraded')
-    expect(events).to include(['db3.example.com', 'has a database server that failed'])
+    await('db3.example.com', 'has a database server that failed') # it may also have been degraded while it formed
+    Timeout.timeout(20) { Thread.pass until events.assoc(nil) == [nil, 'The cluster is degraded'] }
     before = events
 
     @cluster.daemon.halt

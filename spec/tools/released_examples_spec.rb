@@ -83,7 +83,7 @@ RSpec.describe 'the examples of released versions' do
           folder = File.join(@session.folder, 'examples/production')
           File.write("#{folder}/data/secrets.yaml", { 'secrets::backup_key' => 'a secret, long enough' }.to_yaml)
           site = "#{folder}/data/common.yaml"
-          File.write(site, File.read(site).sub('puppet.example.com', 'member.example.com')) # the node that is compiled
+          File.write(site, File.read(site).gsub(/\[(puppet|proxy1)\./, '[member.')) # the node that is compiled
           Puppet[:hiera_config] = "#{folder}/hiera.yaml"
         end
 
