@@ -10,7 +10,7 @@ RSpec.describe PuppetX::Galera::SstAccount do
 
   let(:server) { instance_double(PuppetX::Galera::Server) }
 
-  it 'is made for the node itself, with what a donor needs and no more, by the hash of its secret' do
+  it 'creates a local account from a password hash, and grants only what a donor needs' do
     statements = nil
     allow(server).to receive(:execute) { |text| statements = text }
     name, secret = account.create(server).split(':')
