@@ -5,7 +5,7 @@ target :lib do
   signature 'sig'
   Dir.glob('puppet_x/**/*.rbs', base: 'sig').each { |path| check "lib/#{path.delete_suffix('.rbs')}.rb" }
   library 'digest', 'etc', 'fileutils', 'io-console', 'json', 'open3', 'openssl', 'securerandom', 'shellwords',
-          'socket', 'tempfile',
+          'socket', 'strscan', 'tempfile',
           'time', 'timeout', 'tmpdir', 'uri', 'zlib'
   configure_code_diagnostics(Steep::Diagnostic::Ruby.default) do |levels|
     levels[Steep::Diagnostic::Ruby::MethodDefinitionMissing] = nil # it does not see attr_reader

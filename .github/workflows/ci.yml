@@ -25,7 +25,7 @@ jobs:
         command:
           - .ci/run
           - ./run-tests dependencies sanitizers
-          - ./run-tests dependencies release searches platforms
+          - ./run-tests dependencies release long_specs searches platforms
     container:
       image: debian:12
       # The lab boots systemd containers on loop devices, and its overlays need an ordinary file system below them.
@@ -80,7 +80,7 @@ jobs:
           fi
       - name: Build the archive
         run: |
-          tools/install-dependencies --demo
+          tools/install-dependencies --build
           tools/build-release
       - name: Push the release branch
         run: tools/release-branch --push origin pkg/*.tar.gz

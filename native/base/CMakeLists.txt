@@ -1,1 +1,1 @@
-plan_layer(base SOURCES assert.cc duration.cc printable.cc sha256.cc)
+plan_layer(base SOURCES assert.cc duration.cc printable.cc)

@@ -3,6 +3,7 @@
 // so whoever evaluates sets one for the thread while it does, and they count what they do. Without one, nothing is counted.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <utility>
 
@@ -32,6 +33,7 @@ class Work {
   class Counted {
    public:
     explicit Counted(Work& work) : before_(std::exchange(current_, &work)) {}
+    explicit Counted(std::nullptr_t) : before_(std::exchange(current_, nullptr)) {}   // from none
     ~Counted() { current_ = before_; }
     Counted(const Counted&) = delete;
     Counted& operator=(const Counted&) = delete;

@@ -183,9 +183,9 @@ class Model {
 };
 
 inline constexpr std::size_t kMaxPlans = 1'000;          // of a bundle
-inline constexpr std::size_t kMaxAncestors = 32;         // of a plan
+inline constexpr std::size_t kMaxAncestors = 64;         // of a plan
 inline constexpr std::size_t kMaxMembers = 10'000;       // of a plan, inherited ones included; of states in a region
-inline constexpr std::size_t kMaxInherited = 50'000;    // of all plans together
+inline constexpr std::size_t kMaxInherited = 200'000;    // of all plans together
 
 // The text of the plans that are built in: a file of its own, before all others.
 inline constexpr std::string_view kPreludePath = "orchestrator.plan";

@@ -6,7 +6,9 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <map>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <set>
 #include <string>
@@ -224,7 +226,14 @@ struct Program::Data {
   std::deque<syntax::ParsedFile> files;                        // arenas of the trees
   std::unique_ptr<const check::Model> model;                   // what the plans declare
   check::Members members;                                      // how `.name` is read in them
-  std::vector<std::unique_ptr<PlanCode>> plans;
+
+  // The code of a plan includes all that it inherits, and most plans only serve as ancestors. So it is made on first use.
+  struct Plan {
+    const check::Shape* shape = nullptr;
+    std::mutex compiling;
+    std::unique_ptr<const PlanCode> code;                      // guarded by `compiling`; never changes once it is set
+  };
+  std::map<std::string, Plan, std::less<>> plans;              // by name; the keys never change
 };
 
 [[nodiscard]] std::string resource_name(std::string_view plan, std::string_view title);   // Galera::Host[title]

@@ -4,6 +4,8 @@
 #include <cctype>
 #include <utility>
 
+#include "base/assert.h"
+#include "base/work.h"
 #include "check/check.h"
 #include "syntax/parser.h"
 #include "types/text.h"
@@ -12,14 +14,16 @@ namespace plan::engine {
 
 using diagnostics::Code;
 
-void Compiler::run() {
-  for (const auto& shape : data_.model->shapes()) {
-    auto code = std::make_unique<PlanCode>();
-    code->name = shape->lineage->name;
-    code->lineage = shape->lineage;
-    PlanCompiler(*this, *shape, *code).run();
-    data_.plans.push_back(std::move(code));
-  }
+std::unique_ptr<const PlanCode> compile_plan(Program::Data& data, const Shape& shape) {
+  const Work::Counted uncounted(nullptr);      // a firing must cost the same whether or not it is the first to use the plan
+  auto code = std::make_unique<PlanCode>();
+  code->name = shape.lineage->name;
+  code->lineage = shape.lineage;
+  diagnostics::Diagnostics none;
+  Compiler compiler(data, none);
+  PlanCompiler(compiler, shape, *code).run();
+  PLAN_ASSERT(none.all().empty());
+  return code;
 }
 
 std::optional<check::Member> Compiler::member(const syntax::Expr& expr) const {
@@ -49,7 +53,7 @@ Compilation compile(const Bundle& bundle) {
   data.model = std::make_unique<check::Model>(data.files, data.alias_owner, result.diagnostics);
   data.members = check::check(*data.model, result.diagnostics);
   if (result.diagnostics.has_errors()) return result;
-  Compiler(data, result.diagnostics).run();
+  for (const auto& shape : data.model->shapes()) data.plans[shape->lineage->name].shape = shape.get();
   if (bundle.plan.empty() || program->find(bundle.plan)) {
     result.program = std::move(program);
   } else {

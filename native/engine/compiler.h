@@ -22,13 +22,15 @@ namespace plan::engine {
 
 using check::Shape;
 
+// Only reads `data`.
+[[nodiscard]] std::unique_ptr<const PlanCode> compile_plan(Program::Data& data, const Shape& shape);
+
 // What the plans mean is check's word: where a plan is compiled, every name in it is known and every type fits as far
 // as can be told.
 class Compiler {
  public:
   // `diagnostics`: of a program's aliases; nothing is reported about plans.
   Compiler(Program::Data& data, diagnostics::Diagnostics& diagnostics) : data_(data), diagnostics_(diagnostics) {}
-  void run();
   // The code of a program's functions goes into `code`; what is given back is that of its statements.
   [[nodiscard]] NodePtr program(const syntax::ParsedProgram& program, PlanCode& code, std::uint32_t& slots);
   // Puppet code without a plan: nothing has checked it, and an unknown name is an error where it is evaluated.

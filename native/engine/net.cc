@@ -194,7 +194,7 @@ class Builder {
     const auto& call = as<syntax::MethodCall>(expr);
     if (call.name.text != "new" || call.receiver->kind != ExprKind::class_ref) return;
     const std::string type(as<syntax::ClassRef>(*call.receiver).name);
-    if (program_.find(type)) add_effect(action, "makes " + type);
+    if (program_.plan(type)) add_effect(action, "makes " + type);
   }
 
   void add_arc(NetAction& action, const syntax::Arc& arc) {
@@ -237,9 +237,13 @@ class Builder {
       return place != kNone && !plan.places[place].latched;
     };
     if (source.kind == syntax::SourceKind::queue) return is_taken(plan_);
-    const auto& plans = program_.data().plans;      // to one of which a reference leads
-    return source.kind == syntax::SourceKind::reference &&
-           std::any_of(plans.begin(), plans.end(), [&](const auto& plan) { return is_taken(*plan); });
+    if (source.kind != syntax::SourceKind::reference) return false;
+    // A reference may lead to any plan. Only those that declare the queue need to be compiled.
+    const check::Model& model = *program_.data().model;
+    return is_taken(plan_) || std::ranges::any_of(model.shapes(), [&](const auto& shape) {
+      const auto declares = [&](const auto& one) { return one.queue && one.owner == shape.get() && one.name == source.name.text; };
+      return std::ranges::any_of(shape->members, declares) && is_taken(*program_.find(shape->lineage->name));
+    });
   }
 
   static std::string clause_text(const syntax::Clause& clause) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/code.h"
+#include "engine/compiler.h"
 
 namespace plan::engine {
 
@@ -10,16 +11,23 @@ Program::Program() : data_(std::make_unique<Data>()) {}
 Program::~Program() = default;
 
 const PlanCode* Program::find(std::string_view plan) const {
-  const std::string name = check::lower_case(plan);
-  for (const auto& code : data_->plans) {
-    if (code->name == name) return code.get();
-  }
-  return nullptr;
+  const auto found = data_->plans.find(check::lower_case(plan));
+  if (found == data_->plans.end()) return nullptr;
+  Data::Plan& one = found->second;
+  const std::lock_guard lock(one.compiling);
+  if (!one.code) one.code = compile_plan(*data_, *one.shape);
+  return one.code.get();
+}
+
+std::vector<const PlanCode*> Program::compile_all() const {
+  std::vector<const PlanCode*> all;
+  for (const std::string_view name : data_->model->plan_names()) all.push_back(find(name));
+  return all;
 }
 
 types::PlanLineagePtr Program::plan(std::string_view name) const {
-  const PlanCode* code = find(name);
-  return code ? code->lineage : nullptr;
+  const check::Shape* shape = data_->model->shape(name);
+  return shape ? shape->lineage : nullptr;
 }
 
 types::TypePtr Program::type(std::string_view notation) const {

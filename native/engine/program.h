@@ -1,4 +1,4 @@
-// A compiled bundle: immutable, shared by all engines that run it, made once.
+// A checked bundle, shared by all engines that run it. Its const members are safe to call from any thread.
 #pragma once
 
 #include <memory>
@@ -22,7 +22,9 @@ class Program final : public values::NameResolver {
   Program(const Program&) = delete;
   Program& operator=(const Program&) = delete;
 
+  // Compiles the plan on first use, which finds no errors: the checker has reported them. Null if there is no such plan.
   [[nodiscard]] const PlanCode* find(std::string_view plan) const;
+  [[nodiscard]] std::vector<const PlanCode*> compile_all() const;
   [[nodiscard]] types::PlanLineagePtr plan(std::string_view name) const override;
   [[nodiscard]] types::TypePtr type(std::string_view notation) const override;
   [[nodiscard]] const diagnostics::Sources& sources() const;
@@ -42,7 +44,7 @@ struct Compilation {
   std::shared_ptr<const Program> program;   // null when the diagnostics hold an error
 };
 
-// Parses, checks and compiles. Never throws for anything a text may hold.
+// Parses and checks all plans, and compiles the bundle's own. Never throws for anything a text may hold.
 [[nodiscard]] Compilation compile(const Bundle& bundle);
 
 }  // namespace plan::engine

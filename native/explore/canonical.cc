@@ -314,7 +314,7 @@ bool asks_for_any(const engine::ArcCode& arc) {
 // Queues that are only taken whole: with two tokens the same happens as with one.
 std::set<std::string, std::less<>> heaps_of(const engine::Program& program) {
   std::set<std::string, std::less<>> heaps, others;
-  for (const auto& plan : program.data().plans) {
+  for (const auto& plan : program.compile_all()) {
     for (const engine::PlaceCode& place : plan->places) {
       const bool plain = !place.latched && !place.entries && !place.capacity && !place.ttl && place.direction != syntax::Direction::output;
       (plain ? heaps : others).insert(place.name);
@@ -333,7 +333,7 @@ std::set<std::string, std::less<>> heaps_of(const engine::Program& program) {
 
 Canon::Canon(std::shared_ptr<const engine::Program> program, bool names_matter, bool tokens_matter)
     : program_(std::move(program)), titles_matter_(names_matter) {
-  for (const auto& plan : program_->data().plans) {
+  for (const auto& plan : program_->compile_all()) {
     for (const engine::PlaceCode& place : plan->places) {
       if (place.ttl) asked_.ages.insert(place.name);
     }

@@ -18,7 +18,7 @@ std::string text_of(const boost::json::value& value) {
 // Queues out of which an action of any plan takes tokens through a reference.
 std::set<std::string, std::less<>> taken_from_outside(const engine::Program& program) {
   std::set<std::string, std::less<>> names;
-  for (const auto& plan : program.data().plans) {
+  for (const auto& plan : program.compile_all()) {
     for (const engine::ActionCode& action : plan->actions) {
       for (const engine::ArcCode& arc : action.arcs) {
         if (arc.source == syntax::SourceKind::reference && arc.kind == syntax::ArcKind::receive) names.insert(arc.name);

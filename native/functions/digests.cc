@@ -1,4 +1,6 @@
 // Digests of text, in hexadecimal.
+#include "functions/digests.h"
+
 #include <array>
 
 #include <openssl/evp.h>
@@ -19,8 +21,7 @@ std::string subject(std::string_view name, Arguments arguments) {
   return values::to_string(value);
 }
 
-Value hexadecimal(std::string_view name, Arguments arguments, const EVP_MD* algorithm) {
-  const std::string text = subject(name, arguments);
+std::string digest_of(std::string_view name, std::string_view text, const EVP_MD* algorithm) {
   std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
   unsigned int size = 0;
   if (EVP_Digest(text.data(), text.size(), digest.data(), &size, algorithm, nullptr) != 1) {
@@ -32,7 +33,11 @@ Value hexadecimal(std::string_view name, Arguments arguments, const EVP_MD* algo
     out += kDigits[digest[i] >> 4U];
     out += kDigits[digest[i] & 15U];
   }
-  return Value::string(out);
+  return out;
+}
+
+Value hexadecimal(std::string_view name, Arguments arguments, const EVP_MD* algorithm) {
+  return Value::string(digest_of(name, subject(name, arguments), algorithm));
 }
 
 Value md5(Context&, Arguments arguments, Block*) { return hexadecimal("md5", arguments, EVP_md5()); }
@@ -47,6 +52,8 @@ constexpr std::array kFunctions = {
 };
 
 }  // namespace
+
+std::string sha256_hex(std::string_view text) { return digest_of("sha256", text, EVP_sha256()); }
 
 std::span<const Function> digest_functions() { return kFunctions; }
 

@@ -5,8 +5,8 @@
 #include <CLI/CLI.hpp>
 #include <boost/json/serialize.hpp>
 
-#include "base/sha256.h"
 #include "check/model.h"
+#include "functions/digests.h"
 #include "planctl/needed.h"
 #include "planctl/phases.h"
 #include "planctl/sources.h"
@@ -47,12 +47,12 @@ Result<engine::Bundle> bundle_of(const engine::Bundle& all, const std::string& p
   if (!first) return Error{"planctl.plan", "the files contain no plan '" + plan + "'", {}};
   engine::Bundle bundle;
   bundle.plan = check::lower_case(plan.starts_with("::") ? plan.substr(2) : plan);
-  Sha256 sum;
+  std::string content;
   for (const std::size_t file : index.needed_by({*first})) {
     bundle.files.push_back(all.files[file]);
-    sum.add(all.files[file].path).add(std::string_view("\0", 1)).add(all.files[file].text).add(std::string_view("\0", 1));
+    content += all.files[file].path + '\0' + all.files[file].text + '\0';
   }
-  bundle.digest = sum.hex();
+  bundle.digest = functions::sha256_hex(content);
   return bundle;
 }
 

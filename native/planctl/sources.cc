@@ -69,7 +69,7 @@ int show_files(const std::vector<std::string>& paths, const ShowFile& show, cons
 const engine::PlanCode* find_plan(const engine::Program& program, const std::string& name) {
   if (const engine::PlanCode* plan = program.find(name)) return plan;
   std::vector<std::string_view> names;
-  for (const auto& plan : program.data().plans) names.push_back(plan->name);
+  for (const auto& shape : program.data().model->shapes()) names.push_back(shape->lineage->name);
   const std::string_view near = diagnostics::nearest(name, names);
   complain({"planctl.plan", "the files contain no plan '" + name + "'", near.empty() ? "" : "did you mean '" + std::string(near) + "'?"});
   return nullptr;

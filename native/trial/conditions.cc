@@ -121,10 +121,10 @@ Span span_in_file(const TestFile& file, SourceId source, const Condition& condit
 const engine::PlanCode* plan_of_module(const engine::Program& program, const std::string& name) {
   const engine::PlanCode* found = nullptr;
   if (program.find(name)) return nullptr;
-  for (const auto& plan : program.data().plans) {
-    if (!plan->name.ends_with("::" + name)) continue;
+  for (const std::string_view plan : program.data().model->plan_names()) {
+    if (!plan.ends_with("::" + name)) continue;
     if (found) return nullptr;
-    found = plan.get();
+    found = program.find(plan);
   }
   return found;
 }
@@ -167,7 +167,7 @@ Compiled compile(engine::Bundle plans, TestFile& file) {
   if (const engine::PlanCode* in_module = plan_of_module(*first.program, file.plan)) file.plan = in_module->name;
   if (!first.program->find(file.plan)) {
     std::vector<std::string_view> names;
-    for (const auto& plan : first.program->data().plans) names.push_back(plan->name);
+    for (const auto& shape : first.program->data().model->shapes()) names.push_back(shape->lineage->name);
     const std::string_view near = diagnostics::nearest(file.plan, names);
     return {nullptr, file.path + ": the files contain no plan '" + file.plan + "'\nhelp: " +
                          (near.empty() ? "name the plan to test with 'plan: NAME'." : "did you mean 'plan: " + std::string(near) + "'?") + "\n"};

@@ -8,8 +8,7 @@ plan_apart(writer/elector.cc writer/writer_table.cc writer/election.cc writer/pr
 # has, and zlib.
 find_library(MARIADB_STATIC libmariadb.a PATHS ${PLAN_DEPS}/libmariadb/lib NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH)
 if(NOT MARIADB_STATIC)
-  message(STATUS "libmariadb: build/deps/libmariadb is not there (tools/fetch-libmariadb makes it); no galera-watch")
-  return()
+  message(FATAL_ERROR "galera-watch needs MariaDB's client library. Run tools/fetch-libmariadb, which needs no root, and then cmake again.")
 endif()
 find_library(ZLIB_STATIC libz.a REQUIRED)
 find_library(SYSTEMD systemd REQUIRED)

@@ -23,7 +23,7 @@ module AgentBench
     end
 
     it 'says which goal is not met' do
-      table = described_class.new([[without, reading.new(1.1, 0.91, 80_000, 0.31)]], [0.005])
+      table = described_class.new([[without, reading.new(1.2, 0.91, 100_000, 0.31)]], [0.005])
       expect(table).not_to be_met
       expect(goal_lines(table)).to eq(['NOT MET', 'NOT MET'])
     end

@@ -2,10 +2,6 @@
 
 require 'spec_helper'
 require 'puppet_x/plan/checker'
-
-# By path: activated as gems they would want a Facter of their own.
-gems = File.join(MODULE_ROOT, 'build/deps/gems/gems')
-$LOAD_PATH.unshift(*Dir["#{gems}/{rspec-puppet-facts,facterdb,jgrep,deep_merge}-*/lib"])
 require 'rspec-puppet-facts'
 
 # On every system that metadata.json names, with the facts that it really has.

@@ -2,8 +2,6 @@
 
 require_relative '../support/daemon'
 
-gems = File.expand_path('../../build/deps/gems', __dir__)
-Gem.use_paths(Gem.default_dir, [gems, *Gem.path])
 require 'openapi_first'
 require 'rack'
 

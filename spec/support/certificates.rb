@@ -31,7 +31,7 @@ module Certificates
 
   # [certificate, key]; its own issuer without +authority+. +signs+: is it a CA?
   def certificate(name, serial, authority, signs: authority.nil?)
-    key = OpenSSL::PKey::RSA.new(2048)
+    key = OpenSSL::PKey::RSA.new(2048, 17) # with the usual exponent, OpenSSL 3 takes three times as long
     certificate = OpenSSL::X509::Certificate.new
     certificate.version = 2
     certificate.serial = serial

@@ -12,7 +12,8 @@ module FullSuite
               'transfer/site' => 'tools/test-transfer',
               'backup/bucket_pause' => 'tools/test-backup bucket_pause --tag ~long' }.freeze
   OTHERS = [
-    './run-tests sanitizers', './run-tests searches', 'ctest --preset release --no-tests=error --label-regex full',
+    './run-tests sanitizers', './run-tests searches', './run-tests long_specs',
+    'ctest --preset release --no-tests=error --label-regex full',
     'tools/test-standby', 'tools/record-reports --dry-run', 'tools/test-backup upstream debian13',
     'tools/test-proxy debian13', 'tools/test-transfer debian13',
     *%w[bucket bucket_replica bucket_runs].map { |part| "tools/test-backup #{part} current-rclone" },
@@ -27,7 +28,7 @@ module FullSuite
     /sanitized_searches/ => 90,
     /sanitizers|--pairs|tag long|pause current/ => 30,
     /outages --|test-on|slow-recovery-and/ => 15,
-    /record-reports|searches|upstream|ctest|test-transfer|with-history/ => 10,
+    /record-reports|searches|long_specs|upstream|ctest|test-transfer|with-history/ => 10,
     /-fails-\w+\z|second-site|one-of-each|restore-po|bucket_pause|differential|replica_cuts/ => 10,
     /\Atools|unfit-member|faults-and|turns-with|zones/ => 5,
     /upgrade|how-to|standby|keys-|site-[lrm]|-from-0|manifest-of|-outages|cluster-life/ => 5,

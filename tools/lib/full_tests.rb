@@ -11,7 +11,8 @@ class FullTests
   VERDICTS = { 1 => 'passed', 2 => 'flaky', nil => 'FAILED' }.freeze
 
   # +commands+: TestCommands. +folder+: gets a folder for each, with its result and logs. +commit+: the code under test.
-  def initialize(commands, folder:, commit:, out: $stdout)
+  def initialize(commands, folder:, commit:, out: $stdout, attempts: 2)
+    @attempts = attempts
     @commands = commands
     @folder = folder
     @commit = commit
@@ -23,17 +24,18 @@ class FullTests
   end
 
   # Runs one command at a time with each of these sets of environment variables. After a failed attempt the block cleans
-  # up. It gets the command, the environment, and a path for what it wants to keep.
-  def run(environments = [{}], &clean_up)
+  # up. It gets the command, the environment, and a path for what it wants to keep. A command that would not end by
+  # the +deadline+ is left out, and one that still runs then is stopped without a result.
+  def run(environments = [{}], deadline: nil, &clean_up)
     queue = remaining.each_with_object(Queue.new) { |command, all| all << command }.close
     workers = environments.map do |environment|
       Thread.new do
         while (command = queue.pop)
-          judge(command, environment, &clean_up)
+          judge(command, environment, &clean_up) unless deadline && Time.now + (60 * command.minutes) > deadline
         end
       end
     end
-    workers.each(&:join)
+    workers.each { |worker| worker.join(deadline && (deadline - Time.now)) }
   ensure
     workers&.each(&:kill)&.each(&:join)
   end
@@ -54,13 +56,21 @@ class FullTests
     @commands.reject { |command| %w[passed flaky].include?(result(command)['verdict']) }
   end
 
+  def finished
+    @commands.reject { |command| result(command).empty? }
+  end
+
+  def log(command)
+    File.read(path(command, '1.log')).scrub
+  end
+
   private
 
   def judge(command, environment)
     FileUtils.rm_rf(path(command))
     FileUtils.mkdir_p(path(command))
     seconds = nil
-    attempt = [1, 2].find do |number|
+    attempt = (1..@attempts).find do |number|
       passed = nil
       seconds = Benchmark.realtime { passed = command.run(environment, path(command, "#{number}.log")) }
       yield command, environment, path(command, number.to_s) if block_given? && !passed
@@ -84,6 +94,6 @@ class FullTests
   end
 
   def path(command, *name)
-    File.join(@folder, command.to_s.scan(/~?\w[\w.]*/).join('-'), *name)
+    File.join(@folder, command.name, *name)
   end
 end

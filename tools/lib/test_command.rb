@@ -26,6 +26,11 @@ class TestCommand
     words.join(' ')
   end
 
+  # For the folder of its result
+  def name
+    to_s.scan(/~?\w[\w.]*/).join('-')
+  end
+
   # Returns whether it has passed. However this ends, nothing of its process group is left.
   def run(environment, log)
     waiter = Process.detach(Process.spawn(environment, *words, in: File::NULL, %i[out err] => [log, 'a'], pgroup: true))

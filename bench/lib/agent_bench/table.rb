@@ -8,8 +8,8 @@ module AgentBench
   class Table
     include Median
 
-    MS_BEYOND_ONE_EXCHANGE = 20
-    MEMORY_KB = 8 * 1024
+    MS_BEYOND_ONE_EXCHANGE = 100
+    MEMORY_KB = 25 * 1024
     ROWS = { wall: ['whole run', 'ms', 1000], cpu: ['processor', 'ms', 1000],
              memory: ['memory, at most', 'MiB', 1 / 1024r], applying: ['applying the catalog', 'ms', 1000] }.freeze
 

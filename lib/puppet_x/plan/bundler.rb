@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'digest'
+require_relative 'comments'
 
 module PuppetX
   module Plan
@@ -59,6 +60,7 @@ module PuppetX
         raise UnknownPlan, unknown(plan) unless first
 
         add(*first)
+        add_cluster_for_heirs
         files = @files.sort.map { |path, text| { 'path' => path, 'text' => text } }
         { 'format' => 1, 'plan' => plan, 'digest' => digest(files), 'files' => files }
       end
@@ -85,9 +87,17 @@ module PuppetX
         names(text).each { |name| candidates(name).each { |found| add(*found) } }
       end
 
-      # Whatever could be the name of a plan or a type; a variable is not, nor what a comment line speaks of.
+      # A site's heir of a member's plan can use the cluster's names through $orchestrator without naming its plan.
+      # The checker needs that plan to find a misspelt one, and the engine to tell a parameter from a queue.
+      def add_cluster_for_heirs
+        return if @files.keys.all? { |path| path.start_with?('galera/') }
+
+        add(*plan_file('galera::cluster')) if @files.key?('galera/plans/host/membership.plan')
+      end
+
+      # Whatever could be the name of a plan or a type; a variable is not, nor is a word in a comment.
       def names(text)
-        text.gsub(/^\s*#.*/, '').scan(/(?<![\w$:])(?:::)?[A-Za-z]\w*(?:::[A-Za-z]\w*)*/).uniq
+        Comments.strip(text).scan(/(?<![\w$:])(?:::)?[A-Za-z]\w*(?:::[A-Za-z]\w*)*/).uniq
       end
 
       # The name itself, and what it stands in: `galera::cluster::requests` is a queue of the plan galera::cluster.

@@ -6,7 +6,7 @@
 
 #include <boost/json/serialize.hpp>
 
-#include "base/sha256.h"
+#include "functions/digests.h"
 #include "values/json.h"
 
 namespace plan::orchestrator {
@@ -54,7 +54,7 @@ DeclarationSet pack(const std::vector<Declaration>& declarations, std::uint64_t 
   json::object document{{"bundles", std::move(bundles)}, {"clusters", std::move(clusters)}};
   if (!kept.empty()) document["kept"] = kept;
   set.document = json::serialize(document);
-  set.digest = Sha256().add(set.document).hex();
+  set.digest = functions::sha256_hex(set.document);
   set.host = std::move(host);
   return set;
 }

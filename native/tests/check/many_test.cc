@@ -59,7 +59,7 @@ TEST(Many, MembersThatPlansInheritTogetherHaveALimit) {
   for (int i = 0; i < 9000; ++i) text += "  queue Integer q" + std::to_string(i) + "\n";
   text += "}\n";
   for (int i = 0; i < 100; ++i) text += "plan p" + std::to_string(i) + " inherits base { }\n";
-  EXPECT_THAT(errors_in(text), testing::ElementsAre("P0501 9008:18"));      // the sixth heir, told once
+  EXPECT_THAT(errors_in(text), testing::ElementsAre("P0501 9025:19"));      // the 23rd heir, told once
 }
 
 TEST(Many, TypesOfAVariantHaveALimit) {

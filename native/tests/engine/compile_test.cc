@@ -1,3 +1,5 @@
+#include <future>
+
 #include <gtest/gtest.h>
 
 #include "engine/code.h"
@@ -15,6 +17,21 @@ plan t {
   queue Tree trees
   queue Chain chains
 })")).program, nullptr);
+}
+
+TEST(Compile, APlanIsCompiledOnceWhenItIsFirstUsed) {
+  const auto program = program_of(bundle_of("plan base { $x = 1 }\nplan t inherits base { }\nplan other inherits t { }"));
+  EXPECT_NE(program->plan("Other"), nullptr);
+  EXPECT_EQ(program->data().plans.at("other").code, nullptr);
+  auto elsewhere = std::async(std::launch::async, [&] { return program->find("other"); });
+  const PlanCode* here = program->find("Other");
+  EXPECT_EQ(elsewhere.get(), here);
+  EXPECT_NE(here->variable("x"), kNone);
+  EXPECT_EQ(program->data().plans.at("base").code, nullptr);
+}
+
+TEST(Compile, AnUnusedPlanIsStillChecked) {
+  EXPECT_EQ(compile(bundle_of("plan t { }\nplan unused { $x = $unknown }")).program, nullptr);
 }
 
 TEST(Compile, WarningsDoNotHinder) {

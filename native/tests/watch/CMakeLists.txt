@@ -1,14 +1,12 @@
 plan_apart(health_server_test.cc stall_meter_test.cc long_work_test.cc disk_meter_test.cc duties_test.cc fault_history_test.cc)
 
-if(TARGET plan_watch)
-  # In parts, which wait most of the time.
-  plan_test(watch PARTS 4
-    SOURCES availability_test.cc card_test.cc component_recorder_test.cc database_test.cc disk_space_test.cc
-            check_log_test.cc gcache_meter_test.cc replication_meter_test.cc fake_mariadb.cc fake_orchestrator.cc fake_systemd.cc
-            health_server_test.cc log_test.cc pacing_test.cc puppet_agent_test.cc server_state_test.cc server_socket_test.cc
-            run_conditions_test.cc status_files_test.cc systemd_test.cc teller_test.cc watcher_test.cc client_probe_test.cc stall_meter_test.cc
-            long_work_test.cc election_test.cc binlog_filters_test.cc client_sockets_test.cc proxies_test.cc
-            start_counter_test.cc account_meter_test.cc keepalive_test.cc disk_meter_test.cc duties_test.cc fault_history_test.cc
-            stop_notice_test.cc
-    DEPENDS watch test_https)
-endif()
+# In parts, which wait most of the time.
+plan_test(watch PARTS 4
+  SOURCES availability_test.cc card_test.cc component_recorder_test.cc database_test.cc disk_space_test.cc
+          check_log_test.cc gcache_meter_test.cc replication_meter_test.cc fake_mariadb.cc fake_orchestrator.cc fake_systemd.cc
+          health_server_test.cc log_test.cc pacing_test.cc puppet_agent_test.cc server_state_test.cc server_socket_test.cc
+          run_conditions_test.cc status_files_test.cc systemd_test.cc teller_test.cc watcher_test.cc client_probe_test.cc stall_meter_test.cc
+          long_work_test.cc election_test.cc binlog_filters_test.cc client_sockets_test.cc proxies_test.cc
+          start_counter_test.cc account_meter_test.cc keepalive_test.cc disk_meter_test.cc duties_test.cc fault_history_test.cc
+          stop_notice_test.cc
+  DEPENDS watch test_https)

@@ -55,6 +55,40 @@ RSpec.describe PuppetX::Plan::Bundler do
     expect(paths('a::one')).to eq(['a/plans/one.plan'])
   end
 
+  ['1 # a::two', "1 # it's a::two", "1 /* \n a::two */", '"${f("}")}" # a::two', '$a / 2 # a::two / 3',
+   "/'/ # a::two '", "@(END) # a::two\n\"\n| END\n# a::two", "1 # a::two\r"].each do |value|
+    it "skips the comment in #{value.inspect}" do
+      write('a/plans/one.plan', "plan a::one { $x = #{value}\n}")
+      write('a/plans/two.plan', 'plan a::two { }')
+      expect(paths('a::one')).to eq(['a/plans/one.plan'])
+    end
+  end
+
+  ["['#', A::Two]", "['\\'#', A::Two]", '["\\"#", A::Two]', '["${f("#")}", A::Two]', "\"\n# ${A::Two}\"",
+   '[/#/, A::Two]', "[/(?x)\n#/, A::Two]", "[f() / 2, '/', '#', A::Two]", "['/*', A::Two, '*/']",
+   "@(\"END\"/L)\n# ${A::Two}\n|- END", '/* # */ A::Two', 'if /#/ in $y { A::Two }'].each do |value|
+    it "finds the name in #{value.inspect}" do
+      write('a/plans/one.plan', "plan a::one { $x = #{value}\n}")
+      write('a/plans/two.plan', 'plan a::two { }')
+      expect(paths('a::one')).to include('a/plans/two.plan')
+    end
+  end
+
+  context "with this module's plans" do
+    before { File.symlink(PlanHelper::MODULE_ROOT, File.join(@root, 'galera')) }
+
+    %w[host leader follower arbitrator].each do |plan|
+      it "leaves the cluster's plans out of galera::#{plan}" do
+        expect(paths("galera::#{plan}").grep(%r{plans/cluster})).to be_empty
+      end
+    end
+
+    it "gives them to a site's heir" do
+      write('site/plans/host.plan', 'plan site::host inherits galera::host { }')
+      expect(paths('site::host')).to include('galera/plans/cluster.plan')
+    end
+  end
+
   it 'says what it is, with a digest of the texts' do
     file = write('a/plans/one.plan', 'plan a::one { }')
     first = bundle('a::one')
