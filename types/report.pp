@@ -16,7 +16,8 @@
 # `invocation`: the systemd invocation of its server. `shared`: what the cluster has sent it about a start that it missed.
 # `has_own_rows`: whether the others may lack some of its rows. `needs_transfer`, `forced`, `restored`, `zero_seqno`,
 # `components`, `kept_copies`, `verdict`, `rebuilt`, `release`, `needs_upgrade`, `protocol_refused`, `restore`,
-# `recovery_error`: see `galera_observe`.
+# `recovery_error`, `view_record`: see `galera_observe`.
+# `cannot_start`: its last bootstrap has failed, or its last start could not check the fence.
 # `unkept`: why its data could not be kept aside at the last attempt to replace it, and for which `Galera::Rebuild`.
 # `sst_methods`: the `wsrep_sst_method` of its `running` server, and the one for its `next` start.
 # `sst_default`: the cluster's choice of that method, as the member's option file records it.
@@ -48,6 +49,8 @@ type Galera::Report = Struct[{
   Optional[beginning]        => Optional[String[1]],
   Optional[started_by]       => Optional[String],
   Optional[companions]       => Optional[Array[String]],
+  Optional[view_record]      => Optional[String],
+  Optional[cannot_start]     => Optional[Boolean],
   Optional[unreachable]      => Optional[Array[String]],
   Optional[own_seqno]        => Optional[Integer],
   Optional[invocation]       => Optional[String],

@@ -34,6 +34,13 @@ RSpec.describe Lab::CommandLine do
     end
   end
 
+  it 'cuts all machines that are named, at one moment' do
+    machines = %w[db1 db2].to_h { |name| [name, Lab::Machine.new(name)] }
+    allow_any_instance_of(Lab::Cluster).to receive(:select) { |_, name| machines.values_at(name) }
+    expect(Lab::Machine).to receive(:cut).once.with(machines.values)
+    code_of('cut', 'db1', 'db2')
+  end
+
   it 'exits with 1 for a machine that is not there' do
     code = nil
     expect { code = code_of('cut', 'db7') }.to output(/no machine 'db7' in this lab; there are: none/).to_stderr

@@ -74,6 +74,7 @@ void Timeline::add(const std::string& text, engine::Instant now, boost::json::ob
 
 void Timeline::follow(const Subject& subject, const std::string& is, engine::Instant now, boost::json::object fields) {
   const std::string text = clipped(is, kTextBytes);
+  unsettled_.erase(subject);
   Known& known = known_[subject];
   if (text.empty()) {
     known = {};
@@ -87,8 +88,14 @@ void Timeline::follow(const Subject& subject, const std::string& is, engine::Ins
   append({0, now.time_since_epoch().count(), subject, text, std::exchange(known.untold, 0), std::move(fields)});
 }
 
+void Timeline::follow_if_lasting(const Subject& subject, const std::string& is, engine::Instant now, boost::json::object fields) {
+  const bool is_news = known_[subject].is != clipped(is, kTextBytes);
+  if (is_news && now < unsettled_.try_emplace(subject, now).first->second + kBrief) return;
+  follow(subject, is, now, std::move(fields));
+}
+
 bool Timeline::behind() const {
-  return std::any_of(known_.begin(), known_.end(), [](const auto& one) { return one.second.untold > 0; });
+  return !unsettled_.empty() || std::any_of(known_.begin(), known_.end(), [](const auto& one) { return one.second.untold > 0; });
 }
 
 void Timeline::stage(const std::string& process, Transaction& transaction) const {

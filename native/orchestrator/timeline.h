@@ -27,6 +27,7 @@ class Timeline {
   static constexpr std::size_t kTextBytes = 500;
   static constexpr int kAtOnce = 150;                              // of each member, and of the cluster itself; a restart takes ten
   static constexpr std::chrono::milliseconds kPause = std::chrono::minutes(5);
+  static constexpr std::chrono::seconds kBrief{10};
 
   struct Subject {
     std::string certname;            // "": the cluster itself
@@ -46,6 +47,8 @@ class Timeline {
   void add(const std::string& text, engine::Instant now, boost::json::object fields = {});
   // An entry when it is something else than before; "" is none, but what comes next is one.
   void follow(const Subject& subject, const std::string& is, engine::Instant now, boost::json::object fields = {});
+  // The same, but only if nothing else is followed for kBrief: a state that passes by itself gets no entry.
+  void follow_if_lasting(const Subject& subject, const std::string& is, engine::Instant now, boost::json::object fields = {});
   void assume(const Subject& subject, const std::string& is) { known_[subject] = {is}; }   // no entry
   [[nodiscard]] const std::map<Subject, Known>& known() const { return known_; }
   [[nodiscard]] bool behind() const;                               // changes wait for an entry
@@ -72,6 +75,7 @@ class Timeline {
   std::deque<Entry> entries_;
   std::size_t commands_ = 0;         // among them
   std::map<Subject, Known> known_;
+  std::map<Subject, engine::Instant> unsettled_;                   // since when follow_if_lasting holds an entry back
   std::map<std::string, engine::Instant> spent_until_;             // by certname
   std::uint64_t next_ = 1;           // id
   std::uint64_t stored_ = 1;         // entries below it are in the store

@@ -24,6 +24,8 @@ struct Bounds {
   std::uint8_t kills = 0;                            // a server is stopped, is killed or leaves the cluster, and its machine stays up
   std::uint8_t transfers = 0;                        // a server joins by a full state transfer that takes a while
   std::uint8_t votes = 0;                            // Galera finds a member inconsistent, which may have no room for a copy
+  std::uint8_t absences = 0;                         // the cluster's wait for absent members runs out
+  std::uint8_t fences = 0;                           // from now on a member can join, but fails each bootstrap
   std::uint8_t rebuilds = 0;                         // an operator rebuilds a member
   std::uint8_t swaps = 0;                            // an operator restores all members, and may cancel that; a job or a swap may fail
   std::uint8_t maintenances = 0;                     // an operator puts a member into maintenance, and may end that
@@ -39,17 +41,17 @@ struct Bounds {
   std::uint8_t rows = 1;                             // acknowledged after a change of the component
   std::uint8_t runs = 0;                             // of each member's agent; 0: any number
   // How it begins. 0: with new members; 1: with a cluster that stands; 2: with one that somebody else has formed; 3: with one whose
-  // members are all off.
+  // members are all off; 4: with one that has gone on without its last member, which is off.
   std::uint8_t formed = 0;
 
   [[nodiscard]] bool any_planned_work() const { return maintenances + stops + restarts + rebuilds + swaps > 0; }
   [[nodiscard]] bool any_emergency() const { return lines + emergencies + joins > 0; }
   [[nodiscard]] bool any_trouble() const {
-    return outages + cuts + exclusions + losses + disks + forgets + ddls + splits + restores + kills + transfers + votes + breaks + rows > 0 || any_planned_work() ||
+    return outages + cuts + exclusions + losses + disks + forgets + ddls + splits + restores + kills + transfers + votes + absences + fences + breaks + rows > 0 || any_planned_work() ||
            any_emergency();
   }
   // By their names.
-  [[nodiscard]] std::array<std::pair<std::string_view, std::uint8_t>, 28> all() const;
+  [[nodiscard]] std::array<std::pair<std::string_view, std::uint8_t>, 30> all() const;
   [[nodiscard]] std::uint8_t* find(std::string_view name);
 };
 

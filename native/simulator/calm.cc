@@ -155,6 +155,7 @@ std::optional<Fault> Calm::form(SmallWorld& world) {
     state.left.outages = 1;
     state = world.after(state, {Kind::outage}, faults);
   }
+  if (world.bounds().formed == 4) state.servers.lose_power(Servers::only(state.servers.size() - 1));
   state.bound(world.bounds());
   world.begin_with(state);
   return std::nullopt;
@@ -169,6 +170,9 @@ std::optional<Fault> Calm::go(WorldState& state) {
   int whole_rounds = 0;                              // one after the other: it stays so
   const int rounds = state.orders.any() ? 2 * kRounds : kRounds;
   for (int round = 0; round < rounds && !ends_well; ++round) {
+    for (std::size_t i = 0; i < state.servers.size(); ++i) {      // only then may the cluster wait for a repair
+      if (state.servers.alone_has_newest(i)) state.servers.of(i).fenced = false;
+    }
     ends_well = !run_all(state);
     whole_rounds = whole(state) ? whole_rounds + 1 : 0;
     const bool nobody_is_left = state.orders.maintenance != 0 && (state.orders.maintenance | gone_) == state.servers.all();

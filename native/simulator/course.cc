@@ -12,9 +12,9 @@ namespace {
 
 using explore::Fault;
 
-constexpr std::array<std::string_view, 38> kMoves{"begin_run", "hear", "apply",     "wait",       "end_run", "power_on",   "go_on",     "tell",      "write",
+constexpr std::array<std::string_view, 40> kMoves{"begin_run", "hear", "apply",     "wait",       "end_run", "power_on",   "go_on",     "tell",      "write",
                                                   "catch_up",  "outage", "cut",     "cut_after",  "cut_within", "exclude", "lose_store", "lose_disk", "start_over", "forget",
-                                                  "ddl", "split", "restore", "end_server", "slow_transfer", "vote", "finish_job",
+                                                  "ddl", "split", "restore", "end_server", "slow_transfer", "vote", "stop_waiting", "fence", "finish_job",
                                                   "maintenance", "end_maintenance", "stop", "start", "restart", "cancel_restart", "rebuild", "restore_all", "cancel_restore",
                                                   "prepare", "emergency_start", "emergency_join"};
 
@@ -56,7 +56,7 @@ bool read_move(const std::vector<std::string_view>& words, std::size_t members, 
 
 std::string write_move(const Move& move) {
   std::string text(kMoves.at(static_cast<std::size_t>(move.kind)));
-  const bool of_all = (move.kind == Move::Kind::write && move.variant == 0) || move.kind == Move::Kind::wait || move.kind == Move::Kind::catch_up || move.kind == Move::Kind::lose_store || move.kind == Move::Kind::outage ||
+  const bool of_all = (move.kind == Move::Kind::write && move.variant == 0) || move.kind == Move::Kind::wait || move.kind == Move::Kind::stop_waiting || move.kind == Move::Kind::catch_up || move.kind == Move::Kind::lose_store || move.kind == Move::Kind::outage ||
                       (move.kind >= Move::Kind::stop && move.kind <= Move::Kind::cancel_restart && move.variant == 0);
   if (!of_all) text += " db" + std::to_string(move.member + 1);
   if (move.variant != 0) text += " " + std::to_string(move.variant);

@@ -21,7 +21,7 @@ constexpr std::string_view kUsage = R"(plan-simulator --explore: every course of
 
   plan-simulator --explore [--members N] [--formed 1] [--outages N] [--cuts N] [--exclusions N] [--losses N]
                  [--disks N] [--forgets N] [--ddls N] [--splits N] [--restores N] [--kills N] [--transfers N]
-                 [--votes N] [--rebuilds N] [--swaps N]
+                 [--votes N] [--rebuilds N] [--swaps N] [--absences N] [--fences N]
                  [--maintenances N] [--stops N] [--restarts N] [--lines N] [--emergencies N] [--joins N]
                  [--breaks N] [--delays N] [--surprises N] [--pauses N] [--rows N] [--runs N] [--minutes N] [--states N] [--findings N] [--save PREFIX] [--compare 1] [--orders 1] [--module DIR]
   plan-simulator --explore --replay FILE [--module DIR]
@@ -29,7 +29,7 @@ constexpr std::string_view kUsage = R"(plan-simulator --explore: every course of
 
   --members N     members of the cluster, 1 to 3 (default 2)
   --formed N      begin with a cluster that stands (1), that stands and was not formed by these plans (2), or whose members
-                  are all off (3); else its members are new
+                  are all off (3), or that runs without its last member (4); else its members are new
   --outages N     so many times power goes everywhere at one instant (default 1)
   --cuts N        at one member, also in the middle of what it does (default 0)
   --exclusions N  an operator excludes a member that is off (default 0)
@@ -40,6 +40,8 @@ constexpr std::string_view kUsage = R"(plan-simulator --explore: every course of
   --votes N       Galera finds a member inconsistent, which may have no room for a copy (default 0)
   --rebuilds N    an operator rebuilds a member (default 0)
   --swaps N       an operator restores all members, and may cancel that; a job or a swap may fail (default 0)
+  --absences N    the cluster's wait for absent members runs out (default 0)
+  --fences N      a member that is off can join from now on, but fails each bootstrap (default 0)
   --splits N      a cut-off member of three is made Primary with pc.bootstrap, takes a row and loses power (default 0)
   --restores N    all servers are stopped, and a backup is restored on one (default 0)
   --kills N       a server is stopped, is killed or leaves the cluster, and its machine stays up (default 0)

@@ -48,6 +48,7 @@ struct MemberState {
   std::string data_incarnation;
   std::string started_by;
   std::string invocation;
+  std::string watched_as = {};  // its name in the records of its watcher, if it has one
 
   friend bool operator==(const MemberState&, const MemberState&) = default;
 };

@@ -136,7 +136,7 @@ MemberState Servers::state(std::size_t i) const {
           .cluster_size = static_cast<std::size_t>(std::popcount(view_)), .last_view = static_cast<std::size_t>(std::popcount(one.last_view)),
           .companions = std::move(companions), .boot_id = one.boot.text(Thing::boot), .incarnation = one.disk.text(Thing::disk),
           .data_incarnation = one.synced_as.text(Thing::disk), .started_by = one.started_by.text(Thing::run),
-          .invocation = counts_starts_ ? "start-" + std::to_string(one.starts) : ""};
+          .invocation = counts_starts_ ? "start-" + std::to_string(one.starts) : "", .watched_as = reports_views_ ? certname(i) : ""};
 }
 
 Value Servers::observe(std::size_t i, Name run) {
@@ -153,11 +153,13 @@ Servers::Result Servers::bootstrap(std::size_t i, const Grant& grant, Name node,
   // Two members may check each other's ports at the same moment, so the lines of an emergency start must suffice without that.
   const bool blind = any_emergency() && unchecked_ == 0 && given_up() == 0;
   if (!blind && anybody_else_runs(i, grant.silent)) refusal = "somebody runs";
+  const bool fails = refusal.empty() && one.fenced;
+  if (fails) refusal = "the fence cannot be checked";
   const bool was_used = one.grant == grant.id;
   if (was_used) refusal = "the grant was used";
   if (!refusal.empty()) {
     return {HashBuilder().set("grant", Value::string(grant.name)).set("started", Value::boolean(was_used && one.history != 0))
-                .set("reason", Value::string(refusal)).build()};
+                .set("reason", Value::string(refusal)).build(), false, fails ? refusal : ""};
   }
   one.grant = grant.id;
   one.released = true;
@@ -556,7 +558,7 @@ std::int8_t Servers::newest(Members among) const {
 void Servers::write(Key& key) const {
   for (std::size_t i = 0; i < size_; ++i) {
     const Server& one = all_[i];
-    key.put(static_cast<std::uint8_t>(one.installed | one.released << 1 | one.gives_up_all << 2 | one.other_rows << 3 | one.up << 4 | one.given_up << 5),
+    key.put(static_cast<std::uint8_t>(one.installed | one.released << 1 | one.gives_up_all << 2 | one.other_rows << 3 | one.up << 4 | one.given_up << 5 | one.fenced << 6),
             static_cast<std::uint8_t>(one.in_ddl | one.forced << 1 | one.restored << 2 | one.wanted << 3 | one.interrupted << 4 | one.emptied << 5 | one.drained << 6),
             static_cast<std::uint8_t>(one.last_copy | one.no_room << 1 | one.chosen << 2 | one.may_discard << 3 | one.job.cannot_swap << 4 | one.chosen_to_start << 5),
             one.verdict, one.rebuilt, one.job.id, one.job.state, one.origin,

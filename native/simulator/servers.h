@@ -42,6 +42,7 @@ struct Server {
   bool emptied = false;                              // its data directory has no databases of users
   bool given_up = false;                             // an operator goes on without all that is on this disk
   bool drained = false;                              // proxies send it no clients
+  bool fenced = false;                               // it can join, but fails each bootstrap
   enum class Verdict : std::uint8_t { none, outvoted, tied };
   Verdict verdict = Verdict::none;                   // why Galera has rejected the data
   bool last_copy = false;                            // it may have rows that are nowhere else
@@ -100,6 +101,8 @@ class Servers {
   [[nodiscard]] Members all() const { return static_cast<Members>((1U << size_) - 1); }
   // From now on each start has an invocation id of its own. That makes many more states, and only a rolling restart needs it.
   void count_starts() { counts_starts_ = true; }
+  // Likewise for the evidence that a start without an absent member needs.
+  void report_views() { reports_views_ = true; }
   [[nodiscard]] const Server& of(std::size_t i) const { return all_.at(i); }
   [[nodiscard]] Server& of(std::size_t i) { return all_.at(i); }
 
@@ -216,7 +219,7 @@ class Servers {
   std::uint8_t given_up_ = 0;                        // histories whose data may be replaced, a bit for each
   std::int8_t acknowledged_ = 0;                     // the newest row
   bool wrote_ = false;                               // since the component changed
-  bool counts_starts_ = false;
+  bool counts_starts_ = false, reports_views_ = false;
   Transfer transfer_ = Transfer::instant;
   Members known_ = 0;                                // of whose data the orchestrator has heard
   Members left_out_ = 0;                             // an emergency start has left them out, and they have not joined since

@@ -75,6 +75,7 @@ void SmallWorld::add_trouble(const WorldState& state, std::vector<Move>& all) co
     const bool up = state.servers.of(i).up;
     anybody_began = anybody_began || one.process != Member::kNone;
     if (!up && left.exclusions > 0 && one.was_known && !one.excluded) all.push_back({Kind::exclude, i});
+    if (!up && left.fences > 0 && !state.servers.of(i).fenced) all.push_back({Kind::fence, i});
     if (!up && left.disks > 0) all.push_back({Kind::lose_disk, i});
     if (!up && left.forgets > 0 && one.process != Member::kNone) all.push_back({Kind::forget, i});
     if (left.rows > 0 && state.servers.may_write() && Servers::has(there, i) && there != Servers::only(i)) {
@@ -97,6 +98,7 @@ void SmallWorld::add_trouble(const WorldState& state, std::vector<Move>& all) co
   if (left.rows > 0 && state.servers.may_write()) all.push_back({Kind::write});
   if (left.ddls > 0 && there != 0) all.push_back({Kind::ddl});
   if (left.transfers > 0 && there != 0) all.insert(all.end(), {{Kind::slow_transfer, 0, 1}, {Kind::slow_transfer, 0, 2}});
+  if (left.absences > 0 && cluster_.of(state.cluster).waits_for_time) all.push_back({Kind::stop_waiting});
   if (left.losses > 0) all.push_back({Kind::lose_store});
   if (left.outages > 0 && anybody_began) all.push_back({Kind::outage});
   if (bounds_.any_planned_work()) add_commands(state, all);
@@ -106,7 +108,7 @@ void SmallWorld::add_trouble(const WorldState& state, std::vector<Move>& all) co
 bool SmallWorld::is_trouble(const Move& move) {
   using Kind = Move::Kind;
   constexpr std::array kTrouble{Kind::write, Kind::outage, Kind::cut, Kind::cut_after, Kind::cut_within, Kind::exclude, Kind::lose_store, Kind::lose_disk, Kind::forget,
-                                Kind::ddl, Kind::split, Kind::restore, Kind::end_server, Kind::slow_transfer, Kind::vote};
+                                Kind::ddl, Kind::split, Kind::restore, Kind::end_server, Kind::slow_transfer, Kind::vote, Kind::stop_waiting, Kind::fence};
   return is_break(move) || is_command(move) || std::find(kTrouble.begin(), kTrouble.end(), move.kind) != kTrouble.end();
 }
 

@@ -66,6 +66,8 @@ std::string SmallWorld::describe(const WorldState& before, const Move& move) con
     case Kind::cut_after: return name + " applies " + batch() + ", and power goes before that is written down";
     case Kind::cut_within: return name + " applies " + batch() + ", and power goes when the grant is spent";
     case Kind::exclude: return "an operator excludes " + name;
+    case Kind::stop_waiting: return "the cluster's wait for absent members runs out";
+    case Kind::fence: return "db" + std::to_string(move.member + 1) + " cannot bootstrap any more";
     case Kind::lose_store: return "the orchestrator's store is lost";
     case Kind::lose_disk: return name + " gets an empty disk";
     case Kind::forget: return name + " has lost what its plan knew";

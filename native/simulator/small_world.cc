@@ -27,6 +27,11 @@ engine::Setup setup_of_member(std::size_t i, const Bounds& bounds) {
   return setup;
 }
 
+void run_timer(engine::Engine&, const Part::Step& step) {
+  step(engine::Tick{});                              // sets the timers
+  step(engine::Tick{});
+}
+
 std::uint32_t number(Name name) { return static_cast<std::uint32_t>(name.member << 8U | name.number); }
 
 }  // namespace
@@ -38,6 +43,7 @@ SmallWorld::SmallWorld(const Plans& plans, const Bounds& bounds) : bounds_(bound
   }
   start_.left = bounds;
   if (bounds.restarts > 0) start_.servers.count_starts();
+  if (bounds.absences > 0) start_.servers.report_views();
   std::vector<Fault> faults;
   declare_cluster(start_, 0, faults);
   PLAN_ASSERT(faults.empty());
@@ -187,6 +193,14 @@ WorldState SmallWorld::after(const WorldState& from, const Move& move, std::vect
       --state.left.votes;
       state.servers.vote_out(i, move.variant == 0);
       break;
+    case Kind::stop_waiting:
+      --state.left.absences;
+      take(state, cluster_.react(state.cluster, input(Input::stop_waiting), run_timer), faults);
+      break;
+    case Kind::fence:
+      --state.left.fences;
+      state.servers.of(i).fenced = true;
+      break;
     case Kind::finish_job: state.servers.finish_job(i, static_cast<Servers::JobEnd>(move.variant)); break;
     case Kind::restore_all:
     case Kind::cancel_restore:
@@ -219,10 +233,7 @@ void SmallWorld::pass_second(WorldState& state, std::vector<Fault>& faults) {
   const WorldState before = state;
   for (std::size_t i = 0; i < bounds_.members; ++i) {
     if (!waits(before, i)) continue;
-    const Part::Reaction& reaction = members_[i]->react(state.members.at(i).process, input(Input::wait), [](engine::Engine&, const Part::Step& step) {
-      step(engine::Tick{});                          // sets the timers
-      step(engine::Tick{});
-    });
+    const Part::Reaction& reaction = members_[i]->react(state.members.at(i).process, input(Input::wait), run_timer);
     take(state, i, reaction, faults);
   }
 }

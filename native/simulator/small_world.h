@@ -27,7 +27,7 @@ namespace plan::simulator {
 struct Move {
   enum class Kind : std::uint8_t {
     begin_run, hear, apply, wait, end_run, power_on, go_on, tell, write, catch_up, outage, cut, cut_after, cut_within, exclude, lose_store, lose_disk, start_over, forget,
-    ddl, split, restore, end_server, slow_transfer, vote, finish_job, maintenance, end_maintenance, stop, start, restart, cancel_restart, rebuild,
+    ddl, split, restore, end_server, slow_transfer, vote, stop_waiting, fence, finish_job, maintenance, end_maintenance, stop, start, restart, cancel_restart, rebuild,
     restore_all, cancel_restore,                       // the variant: a bit for each member that is off, and above these the id
     prepare, emergency_start, emergency_join           // the variant: whose lines the operator gives, a bit for each
   };
@@ -120,7 +120,7 @@ class SmallWorld {
  private:
   using Member = WorldState::Member;
   // What a process can be told, and of what that depends.
-  enum class Input : std::uint8_t { begin_run, hear, synced, wait, end_run, exclude, exclude_stranger, start_with, adopt, command };
+  enum class Input : std::uint8_t { begin_run, hear, synced, wait, end_run, exclude, exclude_stranger, start_with, adopt, command, stop_waiting };
   static std::uint64_t input(Input kind, std::uint32_t detail = 0) { return static_cast<std::uint64_t>(kind) << 32U | detail; }
 
   void add_moves_of(const WorldState& state, std::uint8_t i, std::vector<Move>& all) const;

@@ -44,7 +44,7 @@ class Set {
   }
 
   [[nodiscard]] bool contains(const Move& move) const {
-    if (is_command(move)) return false;
+    if (is_command(move) || move.kind == Kind::stop_waiting || move.kind == Kind::fence) return false;
     if (move.kind == Kind::ddl || move.kind == Kind::split || move.kind == Kind::restore || move.kind == Kind::end_server || move.kind == Kind::slow_transfer || move.kind == Kind::vote) return false;
     return move.kind == Kind::tell ? tells_ : move.kind != Kind::write && move.kind != Kind::catch_up && move.kind != Kind::lose_disk && move.kind != Kind::forget && (members_ >> move.member & 1U) != 0;
   }
@@ -72,7 +72,7 @@ std::size_t put_enough_first(const SmallWorld& world, const WorldState& state, s
   const Bounds& left = state.left;
   std::size_t best = moves.size();
   const bool trouble = world.may_be_surprised(state);
-  if (left.breaks > 0 || (trouble && (left.outages > 0 || left.cuts > 0 || left.losses > 0 || left.ddls + left.splits + left.restores + left.kills + left.transfers + left.votes > 0))) return best;
+  if (left.breaks > 0 || (trouble && (left.outages > 0 || left.cuts > 0 || left.losses > 0 || left.ddls + left.splits + left.restores + left.kills + left.transfers + left.votes + left.absences + left.fences > 0))) return best;
   if (trouble && (left.any_planned_work() || left.any_emergency() || state.orders.any())) return best;
   std::vector<Move> first;
   for (std::size_t seed = 0; seed <= world.bounds().members; ++seed) {

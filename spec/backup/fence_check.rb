@@ -108,6 +108,16 @@ RSpec.describe 'the fence' do
     expect(start).to be(false)
   end
 
+  it 'gives a grant back if it cannot read the repository, and waits if it gets one although it has reported that' do
+    state = PuppetX::Galera::MemberState
+    guard.watch { 'u' }
+    declare(repository: '/srv/away')
+    FileUtils.mkdir_p('/var/lib/galera-member/token')
+    File.write('/var/lib/galera-member/token/bootstrap', "boot\nc1.0.2\n")
+    expect([start, File.exist?(state::FENCE_UNCHECKED)]).to eq([false, true])
+    expect([start { declare }, File.exist?(state::FENCE_UNCHECKED)]).to eq([true, false])
+  end
+
   it 'reads corrected settings while it waits' do
     guard.watch { 'u' }
     declare(key: 'sixteen others!!')

@@ -20,7 +20,7 @@ module CheckCases
     'it still does its work' => %w[agent_disabled agent_noop arbitrator_detached archiver_failed backup_failed
                                    client_certificate_expiring client_certificate_refused disk_low expiry_failed
                                    hosts_can_be_blocked member_crashes rehearsal_error replica_stopped
-                                   settings_reverted stop_delayed]
+                                   settings_reverted stop_delayed fence_unreadable]
   }.values.flatten.freeze
   # Of the clusters that are not declared as usual
   DECLARATIONS = {
@@ -93,6 +93,7 @@ module CheckCases
     'backup_not_verified' => -> { see_backup(backup: { repository: { newest: BackupFiles.stored(Time.now.to_i) } }) },
     'expiry_failed' => -> { see_backup(backup: { remark: { code: 'expiry_failed', text: 'denied', next: 'allow' } }) },
     'two_sites' => -> { see_backup(archive: { rival: 'db4' }) },
+    'fence_unreadable' => -> { see_backup(archive: { fenced: true, fence: ERROR }) },
     'start_fenced' => lambda {
       see(1, server: 'starting', sql: 'none', work: { 'fence-nightly' => { start_waits: { text: 'a', next: 'b' } } })
     },

@@ -28,14 +28,14 @@ module Lab
                    'Exits 0 whatever it finds.'],
       'verify' => ['', 'status and the rows of the snapshot; exits 0 only if the cluster is whole and right', nil],
       'exec' => ['MACHINE -- COMMAND...', 'run a command on a machine', "Exits with the command's own exit code."],
-      'cut' => ['MACHINE|all', 'power cut: its processes are gone, and so is what they had not synced',
+      'cut' => ['MACHINE...|all', 'power cut: its processes are gone, and so is what they had not synced',
                 'All machines that are named lose power at one moment.'],
       'blackout' => ['', 'take the power from one member after another, and watch the cluster come back',
                      'Exits 0 only if it waits for the newest member, and comes back by one grant with all rows.'],
-      'off' => ['MACHINE|all', 'switch off in order: the database server stops, and the disk keeps everything', nil],
-      'boot' => ['MACHINE|all', 'boot a machine that is off', nil],
-      'unplug' => ['MACHINE', 'pull its network cable', nil],
-      'plug' => ['MACHINE', 'put its network cable back', nil],
+      'off' => ['MACHINE...|all', 'switch off in order: the database server stops, and the disk keeps everything', nil],
+      'boot' => ['MACHINE...|all', 'boot a machine that is off', nil],
+      'unplug' => ['MACHINE...|all', 'pull its network cable', nil],
+      'plug' => ['MACHINE...|all', 'put its network cable back', nil],
       'module' => ['ARCHIVE', 'install another module release on the server, through r10k', nil],
       'fresh' => ['', 'forget the cluster: new disks for all members, an orchestrator that knows nothing',
                   'The Puppet Server stays up and the members keep their certificates. The new cluster is as large as
@@ -166,11 +166,11 @@ module Lab
     end
 
     def command_unplug(argv)
-      Network.unplug(one_machine(argv).name)
+      some_machines(argv).each { |machine| Network.unplug(machine.name) }
     end
 
     def command_plug(argv)
-      Network.plug(one_machine(argv).name)
+      some_machines(argv).each { |machine| Network.plug(machine.name) }
     end
 
     def command_module(argv)
@@ -204,7 +204,9 @@ module Lab
     end
 
     def some_machines(argv)
-      @cluster.select(argv.shift || raise(UsageError, 'which machine? Name one, or say: all'))
+      raise UsageError, 'which machine? Name one, or say: all' if argv.empty?
+
+      argv.flat_map { |name| @cluster.select(name) }.uniq(&:name)
     end
 
     def parse(argv)

@@ -38,6 +38,8 @@ Puppet::Type.newtype(:galera_observe) do
     | `user_data` | whether there is, or may be, user data that a full state transfer would remove |
     | `data_found` | where it is: folders and tables such as `shop` and `mysql/customers`, at most five, or why it is not known; else empty |
     | `last_view` | the number of members in the last Primary component, if Galera has saved it and may restore it; undef after a clean stop |
+    | `view_record` | the source of `companions`: `galera` for Galera's own file, `stop` for a copy from the server's last stop; undef if later components may have followed |
+    | `fence_unchecked` | whether the last start in this boot could not check if a replica was promoted |
     | `companions` | Galera's names of the members of the last Primary component, this node first; or undef |
     | `unreachable` | those of `peers` that this node cannot reach; empty while the server is Primary or receives a state transfer |
     | `connected` | whether the server has a connection to another member |

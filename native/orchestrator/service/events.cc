@@ -108,7 +108,9 @@ void Service::State::follow_changes(Process& process, const Told& told, const st
   if (!state.empty()) timeline.follow({"", "", kPlanState}, "The state of the cluster is '" + state + "'", now, {{"topic", kPlanState}, {"value", state}});
   const std::string health = health_of(process, told, ages);
   const bool early = ages.find('-') != std::string::npos && (health == "unknown" || now < process.woken + kUntilHeard);
-  if (!early) timeline.follow({"", "", kHealth}, health_entry(health, *process.engine), now, {{"topic", kHealth}, {"value", health}});
+  // Every recovery passes through these two, which would send an operator looking for a fault.
+  const auto follow = health == "blocked" || health == "unknown" ? &Timeline::follow_if_lasting : &Timeline::follow;
+  if (!early) (timeline.*follow)({"", "", kHealth}, health_entry(health, *process.engine), now, {{"topic", kHealth}, {"value", health}});
   process.followed = true;
   if (timeline.staged()) tell(process);
 }

@@ -34,6 +34,19 @@ TEST(Timeline, HasAnEntryForWhatIsNotAsItWas) {
   EXPECT_THAT(texts(timeline.describe()), ElementsAre("db1: is well", "db1: is ill", "db1: is ill"));
 }
 
+TEST(Timeline, LeavesOutAStateThatDoesNotLast) {
+  Timeline timeline;
+  timeline.follow(kDb1, "is down", at(0));
+  timeline.follow_if_lasting(kDb1, "is unknown", at(1));
+  timeline.follow(kDb1, "is down", at(9));
+  timeline.follow_if_lasting(kDb1, "is blocked", at(20));
+  EXPECT_THAT(texts(timeline.describe()), ElementsAre("db1: is down"));
+  EXPECT_TRUE(timeline.behind());
+  timeline.follow_if_lasting(kDb1, "is blocked", at(30));
+  EXPECT_THAT(texts(timeline.describe()), ElementsAre("db1: is down", "db1: is blocked"));
+  EXPECT_FALSE(timeline.behind());
+}
+
 TEST(Timeline, KeepsTheLastEntriesAndTakesTheOthersOutOfTheStore) {
   Timeline timeline;
   for (int i = 1; i <= 1003; ++i) timeline.add(std::to_string(i), at(i));

@@ -72,7 +72,8 @@ module PuppetX
             Thread.current.abort_on_exception = true
             loop do
               @report.attempt(:fence) { guard.watch { @source.server.status.state_uuid } } if @spool.read('uploaded')
-              @report.update(fields = guard.fields)
+              fields = guard.fields
+              @report.update(fields.merge('fenced' => guard.fence.applies?))
               ROUND_SECONDS.times { Kernel.sleep(1) if guard.fields == fields }
             end
           end

@@ -97,6 +97,17 @@ module PuppetX
         view(view_name)
       end
 
+      # The source of `companions`: 'galera' for Galera's own file, or 'stop' for the copy from the server's last stop.
+      # nil for an earlier copy, which later components may have followed.
+      def view_record
+        return unless companions
+        return 'galera' unless view_name == KEPT_VIEW
+
+        'stop' if DataFile.text(path, KEPT_VIEW).end_with?("#stopping\n")
+      rescue Errno::ENOENT # a starting server has just renamed it
+        nil
+      end
+
       # The file with the newest record of a Primary component; it may not exist.
       def view_name
         return NEW_VIEW if view(NEW_VIEW)

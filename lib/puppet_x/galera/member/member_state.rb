@@ -31,6 +31,7 @@ module PuppetX
     #
     # and, until the next boot, in the run directory:
     #
+    #   fence-unchecked   the last start could not check whether a replica was promoted
     #   boot_id           the boot in which the token was written
     #   position          the position that was recovered last, and how InnoDB's log was then; start-mariadbd uses it
     #   recovery.log      the output of that recovery (Detached)
@@ -39,6 +40,7 @@ module PuppetX
     #
     # All changes are durable when the method returns. No method decides anything: callers were told what to do.
     class MemberState
+      FENCE_UNCHECKED = '/run/galera-member/fence-unchecked'
       DEFAULT_PATH = ServerCommand::MEMBER_STATE
       DEFAULT_RUN_PATH = '/run/galera-member'
       # As start-mariadbd asks for it

@@ -70,6 +70,7 @@ module PuppetX
           'kept_copies' => kept_copies, 'drained' => Drain::Marker.new(@state).exist?,
           'needs_transfer' => stopped && @marks.needs_transfer?, 'restored' => stopped && @marks.restored?,
           'forced' => cut_off && @marks.forced?, 'verdict' => verdict(stopped, facts), 'rebuilt' => @state.rebuilt,
+          'view_record' => @datadir.view_record, 'fence_unchecked' => File.exist?(MemberState::FENCE_UNCHECKED),
           'restore' => Background::JobRecord.new('restore', @state).summary }
       end
 

@@ -19,6 +19,8 @@ module PuppetX
         class StartCheck
           FIRST_SECONDS = 10
           RETRY_SECONDS = 5
+          # A member that got the grant as the last choice waits so long before the next one may try.
+          GRANT_SECONDS = 300
           # Has the id of the unit's start to which that applies. files/start-mariadbd enforces it.
           JOIN_ONLY = '/run/galera-member/join-only'
 
@@ -41,10 +43,13 @@ module PuppetX
           # Returns when the server may start, and raises if it may not.
           def call
             seconds = FIRST_SECONDS
+            @grant_ends = now + (File.exist?(MemberState::FENCE_UNCHECKED) ? GRANT_SECONDS : 0)
+            write_flag(MemberState::FENCE_UNCHECKED) # first, because the check may hang
             until new_override? || passed?(Config.load(@name), seconds)
               Kernel.sleep(RETRY_SECONDS)
               seconds = Deadline::SECONDS
             end
+            FileUtils.rm_f(MemberState::FENCE_UNCHECKED) unless @only_joins
           ensure
             @file.remove
           end
@@ -65,9 +70,16 @@ module PuppetX
             error = failure(fence, @deadlines[config.repository] ||= Deadline.new, seconds) if fence.applies?
             return true if !error || File.exist?(@override)
 
-            joins = fence.may_join_unchecked? && !MemberState.new.token && other_member_runs?(config)
-            joins ? allow_joining(error) : report_wait(fence, error)
-            joins
+            granted = MemberState.new.token
+            raise obstacle(fence, error) if granted && now >= @grant_ends
+
+            @only_joins = fence.may_join_unchecked? && !granted && other_member_runs?(config)
+            @only_joins ? allow_joining(error) : report_wait(obstacle(fence, error))
+            @only_joins
+          end
+
+          def now
+            Process.clock_gettime(Process::CLOCK_MONOTONIC)
           end
 
           def failure(fence, deadline, seconds)
@@ -84,15 +96,22 @@ module PuppetX
 
           def allow_joining(error)
             Puppet.warning("the server may only join the running cluster: #{error.text}")
-            FileUtils.mkdir_p(File.dirname(JOIN_ONLY), mode: 0o755)
-            File.write(JOIN_ONLY, ENV.fetch('INVOCATION_ID'))
-            File.chmod(0o644, JOIN_ONLY)
+            write_flag(JOIN_ONLY)
           end
 
-          def report_wait(fence, error)
+          def write_flag(path)
+            FileUtils.mkdir_p(File.dirname(path), mode: 0o755)
+            File.write(path, ENV.fetch('INVOCATION_ID'))
+            File.chmod(0o644, path)
+          end
+
+          def obstacle(fence, error)
             risk = ' or will be (it would need no --force, and both sites would take writes)' if fence.demotions.any?
             advice = [*error.advice, "if you are sure that none was#{risk}, run 'touch #{@override}' on this member"]
-            wait = Error.new("cannot check whether a replica was promoted: #{error.text}", advice.join('; '))
+            Error.new("cannot check whether a replica was promoted: #{error.text}", advice.join('; '))
+          end
+
+          def report_wait(wait)
             Puppet.err("the server waits, because it #{wait.message}")
             Logs::Report.new(@name, file: @file).start('start_waits' => { 'text' => wait.text, 'next' => wait.advice })
           end
