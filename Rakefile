@@ -2,24 +2,32 @@
 
 # The checks of the Ruby and Puppet parts. `rake` runs all of them.
 
+# The linters and Puppet Strings are Debian's, and not in the bundle.
+def tool(command)
+  defined?(Bundler) ? Bundler.with_unbundled_env { sh command } : sh(command)
+end
+
 desc 'Specs'
-task(:spec) { sh 'rspec' }
+task(:spec) do
+  sh 'tools/fetch-language-client'
+  sh({ 'LC_ALL' => 'C.UTF-8' }, 'rspec')
+end
 
 desc 'Style of Ruby'
-task(:rubocop) { sh 'rubocop' }
+task(:rubocop) { tool 'rubocop' }
 
 desc 'Style and syntax of manifests and templates'
 task(:manifests) do
-  sh 'puppet-lint manifests types'
-  sh 'puppet parser validate manifests types'
-  FileList['templates/*.epp'].each { |template| sh "puppet epp validate #{template}" }
+  tool 'puppet-lint manifests types'
+  tool 'puppet parser validate manifests types'
+  FileList['templates/*.epp'].each { |template| tool "puppet epp validate #{template}" }
 end
 
 desc 'Metadata of the module'
-task(:metadata) { sh 'metadata-json-lint metadata.json' }
+task(:metadata) { tool 'metadata-json-lint metadata.json' }
 
 desc 'Write REFERENCE.md'
-task(:reference) { sh 'puppet strings generate --format markdown --out REFERENCE.md' }
+task(:reference) { tool 'puppet strings generate --format markdown --out REFERENCE.md' }
 
 desc 'Write docs/commands.md and files/completion.bash'
 task(:commands) do

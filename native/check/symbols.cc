@@ -48,20 +48,23 @@ Symbols built_in() {
 }
 
 // Of members with one name the nearest plan's counts. A module's own code never means its former function.
-Symbols by_name(const Shape& shape, const Symbols& all, std::vector<Shape::MemberOf> members) {
+Symbols by_name(const Shape& shape, const Symbols& all, const std::vector<Shape::MemberOf>& members) {
   const auto rank = [&](const Shape::MemberOf& one) {
     if (one.member->kind == MemberKind::function && one.is_for_old_heirs() && one.origin->module == shape.module) return 0;
     int depth = 0;
     for (const Shape* at = one.owner; at != nullptr; at = at->parent) ++depth;
     return depth;
   };
-  std::stable_sort(members.begin(), members.end(), [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
+  std::vector<std::pair<int, std::size_t>> order;
+  for (std::size_t i = 0; i < members.size(); ++i) order.emplace_back(rank(members[i]), i);
+  std::sort(order.begin(), order.end());
   Symbols symbols = built_in();
   symbols.own_states = all.own_states;
   symbols.input_states = all.input_states;
   symbols.own_state_names = all.own_state_names;
   symbols.input_state_names = all.input_state_names;
-  for (const Shape::MemberOf& one : members) {
+  for (const auto& [_, index] : order) {
+    const Shape::MemberOf& one = members[index];
     if (one.member->kind == MemberKind::variable) {
       VariableSymbol& symbol = symbols.variables[one.name] = all.variables.at(one.key);
       symbol.yields = symbol.is_derived() || (one.origin->guarded && one.origin->module != shape.module && one.owner != &shape);
@@ -89,7 +92,7 @@ void Model::collect_symbols(const Shape& shape) {
   if (!shape.has_guarded_ancestor) return;
   std::vector<Shape::MemberOf> visible = shape.members;
   std::erase_if(visible, [&](const Shape::MemberOf& one) { return !shape.sees(one); });
-  visible_[&shape] = by_name(shape, all, std::move(visible));
+  visible_[&shape] = by_name(shape, all, visible);
   Symbols& outside = outside_[&shape] = by_name(shape, all, shape.members);
   for (const Shape::MemberOf& one : shape.members) {      // an heir's comes last, and keeps the name
     if (!one.is_interface()) continue;

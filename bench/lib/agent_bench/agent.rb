@@ -86,11 +86,12 @@ module AgentBench
       [RbConfig.ruby, '-e', script]
     end
 
+    # Facter can take many seconds, whose spread would hide what is measured.
     def settings
       directories = %w[vardir confdir codedir rundir logdir publicdir].flat_map { |name| ["--#{name}", path(name)] }
       [*directories, '--color=false', '--certname', NAME, '--hostcert', @authority.path("#{NAME}.pem"),
        '--hostprivkey', @authority.path("#{NAME}.key.pem"), '--localcacert', @authority.path('ca.pem'),
-       '--hostcrl', @authority.path('crl.pem')]
+       '--hostcrl', @authority.path('crl.pem'), '--facts_terminus', 'memory']
     end
 
     def reading(wall, output)
