@@ -27,11 +27,11 @@ class FullTests
   # up. It gets the command, the environment, and a path for what it wants to keep. A command that would not end by
   # the +deadline+ is left out, and one that still runs then is stopped without a result.
   def run(environments = [{}], deadline: nil, &clean_up)
-    queue = remaining.each_with_object(Queue.new) { |command, all| all << command }.close
+    queue = remaining.inject(Queue.new, :<<).close
     workers = environments.map do |environment|
       Thread.new do
         while (command = queue.pop)
-          judge(command, environment, &clean_up) unless deadline && Time.now + (60 * command.minutes) > deadline
+          judge(command, environment, &clean_up) if fits?(command, deadline)
         end
       end
     end
@@ -65,6 +65,10 @@ class FullTests
   end
 
   private
+
+  def fits?(command, deadline)
+    !deadline || Time.now + (60 * command.minutes) <= deadline
+  end
 
   def judge(command, environment)
     FileUtils.rm_rf(path(command))

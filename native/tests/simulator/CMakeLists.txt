@@ -1,7 +1,7 @@
 plan_apart(formation_test.cc)
 
 plan_test(simulator SEARCH
-  SLOW Formation.Without* Formation.S1* Formation.OfFive WaysOut.* Exploration.ACluster* Exploration.AnExcluded* Exploration.S32* Mutants.Are*
+  SLOW Formation.Without* Formation.S1* Formation.OfFive WaysOut.* Exploration.ACluster* Exploration.AnExcluded* Exploration.S3* Mutants.Are*
   SOURCES conformance_test.cc explore_test.cc formation_test.cc operator_test.cc ways_out_test.cc world_test.cc
   DEPENDS simulator)
 

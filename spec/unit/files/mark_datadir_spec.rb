@@ -4,6 +4,8 @@ require 'etc'
 require 'fileutils'
 require 'open3'
 require 'tmpdir'
+require 'puppet'
+require_relative '../../../lib/puppet_x/galera/mariadb/datadir'
 
 # The real program. A process that waits in the data directory stands for the server.
 RSpec.describe 'mark-datadir' do
@@ -51,7 +53,19 @@ RSpec.describe 'mark-datadir' do
     File.write(path('data/gvwstate.dat'), 'view')
     expect(mark('stopping')).to eq(%w[gvwstate.dat])
     mark('stopping', @pid)
-    expect(File.read(path('data/galera-last-view'))).to eq('view')
+    expect(File.read(path('data/galera-last-view'))).to eq("view#stopping\n")
+  end
+
+  it 'marks only the copy from the last stop as a record of the last component' do
+    datadir = PuppetX::Galera::Datadir.new(path('data'))
+    File.write(path('data/grastate.dat'), '')
+    records = %w[ready stopping].flat_map do |moment|
+      File.write(path('data/gvwstate.dat'), "my_uuid: a\nmember: a 0\n#vwend\n")
+      mark(moment, @pid)
+      [datadir.view_record, File.delete(path('data/gvwstate.dat')) && datadir.view_record]
+    end
+    mark('ready', @pid) # as with pc.recovery = false
+    expect([*records, datadir.view_record]).to eq(['galera', nil, 'galera', 'stop', nil])
   end
 
   it "never writes as root through a link of the server's account", if: Process.uid.zero? do
@@ -60,6 +74,6 @@ RSpec.describe 'mark-datadir' do
     File.symlink(path('of-root'), path('data/galera-last-view.new'))
     FileUtils.chown(Etc.getpwnam('nobody').uid, nil, path('data'))
     mark('stopping', @pid)
-    expect([File.read(path('of-root')), File.read(path('data/galera-last-view'))]).to eq(%w[untouched view])
+    expect([File.read(path('of-root')), File.read(path('data/galera-last-view'))]).to match(['untouched', /\Aview/])
   end
 end

@@ -32,10 +32,14 @@ module Lab
       boot(*survivors)
     end
 
-    def expect_survivors_to_serve(ledger)
+    def await_survivors
       from = Shell.now
       Shell.wait_until('db1 and db2 to serve', seconds: REPAIR_SECONDS, every: 0.5) { Status.whole?(survivors) }
       note "db1 and db2 serve after #{(Shell.now - from).round} s"
+    end
+
+    def expect_survivors_to_serve(ledger)
+      await_survivors
       ledger.wait_for_rows(ROWS)
     end
   end
@@ -89,7 +93,7 @@ Lab::Scenario.define 'absent-with-own-rows', 'the absent member was made Primary
   with_forced_quorum { cut(member(3)) }
   survivors.reverse_each(&:shut_down)
   boot(*survivors)
-  Lab::Shell.wait_until('db1 and db2 to serve', seconds: Lab::Scenario::REPAIR_SECONDS) { Lab::Status.whole?(survivors) }
+  await_survivors
   boot(member(3))
   wait_until_restored
   run_until_settled

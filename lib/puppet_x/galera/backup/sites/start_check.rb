@@ -68,8 +68,11 @@ module PuppetX
             fence = Guard.new(config, @marks).fence
             fence.disarm unless config.fenced?
             error = failure(fence, @deadlines[config.repository] ||= Deadline.new, seconds) if fence.applies?
-            return true if !error || File.exist?(@override)
+            !error || File.exist?(@override) || joins_unchecked?(config, fence, error)
+          end
 
+          # A failed start returns the grant.
+          def joins_unchecked?(config, fence, error)
             granted = MemberState.new.token
             raise obstacle(fence, error) if granted && now >= @grant_ends
 

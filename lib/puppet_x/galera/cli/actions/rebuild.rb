@@ -9,7 +9,8 @@ Puppet::Face.define(:galera, '0.1.0') do
     description <<-TEXT
       Use it for a member with damaged files or different rows, or for the loser of a tied vote. A member that serves is
       drained and stopped in its turn. It copies its data directory, and joins by a full state transfer. Without room for
-      the copy nothing is replaced. The command is refused unless another member is Synced.
+      the copy nothing is replaced. The command is refused unless another member is Synced, or the cluster waits for this
+      member's failed crash recovery. It then starts with the data of the others.
 
       Exit codes: 0 if the member is Synced again or the work was only shown, 1 if it was refused, 2 if the member has no
       room or is not back in time. Interrupting the command does not cancel the work; --cancel does.
