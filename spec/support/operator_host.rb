@@ -8,6 +8,8 @@ require 'tmpdir'
 # Its settings take the place of /etc/puppet in a mount namespace, since a task has no option for them.
 class OperatorHost
   ROOT = File.expand_path('../..', __dir__)
+  # The commands are those of Debian's Puppet. The gem has other paths than /etc/puppet.
+  WITHOUT_BUNDLE = 'PATH=$(echo "$PATH" | sed "s|$GEM_HOME/bin:||"); unset GEM_HOME GEM_PATH RUBYOPT RUBYLIB'
 
   attr_reader :directory
 
@@ -50,6 +52,7 @@ class OperatorHost
   # The arguments for Process.spawn
   def command(*words)
     script = 'while [ "$1" != -- ]; do mount --bind "$2" "$1"; shift 2; done; shift; exec "$@"'
+    script = "#{WITHOUT_BUNDLE}; #{script}" if ENV.key?('BUNDLE_BIN_PATH')
     ['unshare', '--map-root-user', '--mount', 'sh', '-ec', script, 'sh', *@mounts.flatten, '--', *words]
   end
 
