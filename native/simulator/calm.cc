@@ -23,6 +23,14 @@ std::optional<Move> find(const std::vector<Move>& moves, Kind kind) {
   return found == moves.end() ? std::nullopt : std::optional(*found);
 }
 
+// The last server ends first, and the others write a row while they have a quorum.
+void end_in_turn(Servers& servers, Servers::End how) {
+  for (std::size_t i = servers.size(); i-- > 0;) {
+    servers.end_server(i, how, {});
+    if (servers.may_write()) servers.write_row(servers.component());
+  }
+}
+
 }  // namespace
 
 // Each begins a run once in a round, and ends it when nothing is left to wait for.
@@ -155,7 +163,7 @@ std::optional<Fault> Calm::form(SmallWorld& world) {
     state.left.outages = 1;
     state = world.after(state, {Kind::outage}, faults);
   }
-  if (world.bounds().formed == 4) state.servers.lose_power(Servers::only(state.servers.size() - 1));
+  if (world.bounds().formed >= 4) end_in_turn(state.servers, world.bounds().formed == 4 ? Servers::End::stopped : Servers::End::killed);
   state.bound(world.bounds());
   world.begin_with(state);
   return std::nullopt;

@@ -172,8 +172,8 @@
 - mistake: a member that died during DDL starts the cluster although another one has the same position
   world: members=2 outages=0 ddls=1 rows=0 formed=1 runs=1 surprises=0
   file: plans/cluster/grants.plan
-  text: "best_of(permitted("
-  instead: "(permitted("
+  text: "best_of(if able("
+  instead: "(if able("
 
 - mistake: a member that was made Primary by hand joins incrementally
   world: members=3 outages=0 splits=1 rows=0 formed=1 runs=1 surprises=0
@@ -317,3 +317,15 @@
   file: plans/cluster/jobs.plan
   text: "$others.empty or (!is_swapping() and $others.size < restorers().size)"
   instead: "$others.empty"
+
+- mistake: a member that cannot start gets the grant again and again
+  world: members=2 outages=0 fences=1 rows=0 formed=3 runs=1 surprises=0
+  file: plans/cluster/grants.plan
+  text: "!$node.report.cannot_start"
+  instead: "$node.report"
+
+- mistake: any majority may start without the absent member
+  world: members=3 outages=0 absences=1 rows=0 formed=4 runs=1 surprises=0
+  file: plans/cluster/outage.plan
+  text: "{ proves_last_component($name, $present) }"
+  instead: "{ $name }"

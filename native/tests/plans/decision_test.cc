@@ -248,7 +248,7 @@ constexpr std::array kMutants{
     Mutant{"the highest position ever heard of is forgotten", "newest_position() < highest_of($state_uuid)", "false"},
     Mutant{"who does not know its position does not count", "!without_position().empty", "false"},
     Mutant{"a fixed master", "position_of($node.report) == newest_position() }", "true }"},
-    Mutant{"the oldest data wins", "position_of($node.report) }.max", "position_of($node.report) }.min"},
+    Mutant{"the oldest data wins", "position_of($node.report) }.max }", "position_of($node.report) }.min }"},
     Mutant{"safe_to_bootstrap is taken for a permission", "position_of($node.report) == newest_position() }", "position_of($node.report) == newest_position() or $node.report['safe_to_bootstrap'] == true }"},
 };
 INSTANTIATE_TEST_SUITE_P(Plans, DecisionMutant, testing::ValuesIn(kMutants));

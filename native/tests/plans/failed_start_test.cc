@@ -72,7 +72,7 @@ class FailedRestart : public Outage {
   }
 };
 
-TEST_F(FailedRestart, ItIsTriedOnceInARun) {
+TEST_F(FailedRestart, EachMemberTriesOnceInARun) {
   for (const char* name : {"db1", "db2", "db3"}) databases[name].dies = true;
   for (const char* name : {"db1", "db2", "db3"}) {
     databases[name].more = data(kOne, 100) + R"(, "held": false)";
@@ -86,10 +86,10 @@ TEST_F(FailedRestart, ItIsTriedOnceInARun) {
       starts += static_cast<int>(last[name].erase("Galera_bootstrap"));
     }
   }
-  EXPECT_EQ(starts, 1);
-  EXPECT_THAT(members.at("db1")->engine().waiting().at(0).text(), HasSubstr("the next agent run: in this one"));
+  EXPECT_EQ(starts, 3);
+  EXPECT_THAT(members.at("db2")->engine().waiting().at(0).text(), HasSubstr("the next agent run: in this one"));
   for (const char* name : {"db1", "db2", "db3"}) databases[name].dies = false;
-  run("db1");
+  run("db2");
   apply_all();
   EXPECT_THAT(cluster.states(), ElementsAre("born"));
 }

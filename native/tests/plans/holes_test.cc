@@ -89,7 +89,7 @@ void PrintTo(const Hole& hole, std::ostream* to) { *to << hole.tool << ": " << h
 
 // Who asks has stopped, and that is enough; what the others said last is forgotten.
 const std::vector<Edit> kSilenceIsAbsence{
-    {"cluster/outage.plan", "members().all |$_, $node| { gave_up($node) }", "reported().any |$_, $node| { $node.report['state_uuid'] != undef and !$node.report['running'] }"},
+    {"cluster/outage.plan", "still_trying().empty", "reported().any |$_, $node| { $node.report['state_uuid'] != undef and !$node.report['running'] }"},
     {"cluster/outage.plan", "!is_held_for_round($node.report)", "$node.report['round'] == $round and !holds($node.report)"},
     {"cluster/outage.plan", "state born where primaries().empty", "state born"},
     {"cluster/outage.plan", "state born where all_gave_up()", "state born where $round == 0 and all_gave_up()"},

@@ -134,7 +134,7 @@ TEST(Exploration, AnExcludedMemberCanReturnAndTheOtherOneContinuesWithoutIt) {
   expect_no_fault({.members = 2, .outages = 0, .exclusions = 1, .surprises = 0, .rows = 0, .runs = 1, .formed = 3});
 }
 TEST(Exploration, S33_TheOthersStartWithoutAnAbsentMember) {
-  expect_no_fault({.members = 3, .outages = 0, .kills = 2, .absences = 1, .surprises = 0, .rows = 0, .runs = 1, .formed = 4});
+  expect_no_fault({.members = 3, .outages = 0, .absences = 1, .surprises = 0, .rows = 0, .runs = 1, .formed = 4});
 }
 
 TEST(Exploration, S32_ARestoreEndsInAWholeCluster) {

@@ -21,7 +21,7 @@ module PuppetX
       # The doctor's job on a member: what its watcher cannot see. Each check returns pairs of a problem and its fix.
       class MemberChecks
         CHECKS = %w[ports weight engines primary_keys sequences room sizes appliers applier_settings transfers
-                    transfer_at_risk upgrade security_fixes puppet_key].freeze
+                    transfer_at_risk upgrade security_fixes puppet_key buffered_data].freeze
         # The first version of each series with the fix of MDEV-33589. The series in between never got it.
         SAFE_SEQUENCES = [[10, 5, 29], [10, 6, 22], [10, 11, 12], [11, 4, 6], [11, 8, 2]].freeze
         # Likewise for CVE-2026-44168, -48163, -48165 and -49261
@@ -155,6 +155,16 @@ module PuppetX
 
           [["MariaDB #{status.version} lacks the security fixes of May 2026: a machine that may join the cluster can " \
             'run commands as mysql', "upgrade to MariaDB #{fixed} or later (docs/upgrades.md)"]]
+        end
+
+        # From 11.0 on, the flush method only sets the default of the other variable. In 10.5, fsync is the default.
+        def buffered_data
+          name, risky, safer = %w[innodb_data_file_buffering ON OFF]
+          name, risky, safer = %w[innodb_flush_method fsync O_DIRECT] unless facts.key?(name)
+          return [] if facts[name] != risky || status.version.to_s.start_with?('10.5.')
+
+          [["has #{name} = #{risky}: a power cut soon after a large import is likely to corrupt InnoDB",
+            "set it to #{safer} (docs/checks.md#buffered_data)"]]
         end
 
         def applier_settings

@@ -49,6 +49,15 @@ RSpec.describe PuppetX::Galera::Doctor::MemberChecks do
     end
   end
 
+  it 'names the setting that sends data files through the page cache' do
+    found = [%w[fsync], %w[O_DIRECT], %w[O_DIRECT ON], %w[fsync OFF]].map do |method, buffering|
+      facts = { 'innodb_flush_method' => method, 'innodb_data_file_buffering' => buffering }.compact
+      allow(PuppetX::Galera::Doctor::Facts).to receive(:of).and_return(facts)
+      result['findings'].map { |one| one['text'][/innodb\w+/] }
+    end
+    expect(found).to eq([%w[innodb_flush_method], [], %w[innodb_data_file_buffering], []])
+  end
+
   it 'lists a check that fails as not checked, and goes on' do
     allow(tables).to receive(:unreplicated).and_raise(Puppet::Error, 'no answer')
     allow(tables).to receive(:without_key).and_return(['t'])
