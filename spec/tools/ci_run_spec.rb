@@ -37,7 +37,7 @@ RSpec.describe '.ci/run' do
   end
 
   before do
-    script '.ci/run', File.read(File.expand_path('../../.ci/run', __dir__))
+    script '.ci/run', "id() { echo 0; } # a fake root\n#{File.read(File.expand_path('../../.ci/run', __dir__))}"
     script 'lab/demo', 'read -r && exit 9; echo "demo in $GALERA_LAB" | tee -a said; echo the table'
     script 'run-tests', 'echo "tests in $GALERA_LAB $GALERA_LAB_TESTS" | tee -a said; echo "70 passed, 0 failed"'
     script 'lab/lab', 'echo "lab $1" >> said'

@@ -23,7 +23,7 @@ RSpec.describe 'files/quick_autoload.rb' do
 
   # What the script prints, by `p`, after each of these files is loaded first.
   def evaluate(script, *first)
-    words = ["-I#{@directory}", *first.map { |one| "-r#{one}" }, '-e', <<~RUBY]
+    words = ["-I#{@directory}", *first.flat_map { |one| ['-e', "require '#{one}'"] }, '-e', <<~RUBY]
       require 'puppet'
       Puppet.initialize_settings(["--confdir=#{@directory}", "--vardir=#{@directory}"])
       Puppet::Util::Log.newdestination(:console)
