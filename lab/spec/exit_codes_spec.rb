@@ -13,7 +13,7 @@ RSpec.describe Lab::CommandLine, 'exit codes' do
   # Each with the method of the cluster that fails.
   failures = {
     %w[up] => :up, %w[run all] => :run, %w[status --json] => :status, %w[cut db1] => :select, %w[boot db1] => :select,
-    %w[unplug db9] => :member, %w[plug db9] => :member, %w[exec db9 -- true] => :member,
+    %w[unplug db9] => :select, %w[plug db9] => :select, %w[exec db9 -- true] => :member,
     %w[module some.tar.gz] => :server, %w[fresh] => :fresh, %w[down] => :down
   }
 

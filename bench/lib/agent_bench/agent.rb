@@ -38,7 +38,8 @@ module AgentBench
     # (With a compiled catalog Puppet has no detailed exit codes.)
     def apply(name, changes: false)
       before = clock
-      output, status = Open3.capture2e(*measured_puppet, 'apply', *settings, '--catalog', path("#{name}.json"))
+      output, status = Open3.capture2e(*measured_puppet, 'apply', *settings, '--catalog', path("#{name}.json"),
+                                       '--facts_terminus', 'memory') # Facter's seconds would hide what is measured
       wall = clock - before
       said = output.lines.grep_v(/Facter: /)
       wrong = said.grep(/\A(Error|Warning)/)
@@ -46,7 +47,7 @@ module AgentBench
       return reading(wall, output) if status.success? && wrong.empty? && changed.any? == changes
 
       raise Error, "the run of #{name} was to #{changes ? 'change something' : 'change nothing'}: " \
-                   "exit code #{status.exitstatus}, #{(wrong + changed).last(10).join}"
+                   "exit code #{status.exitstatus}, #{(changed + wrong).last(10).join}"
     end
 
     private
@@ -86,12 +87,11 @@ module AgentBench
       [RbConfig.ruby, '-e', script]
     end
 
-    # Facter can take many seconds, whose spread would hide what is measured.
     def settings
       directories = %w[vardir confdir codedir rundir logdir publicdir].flat_map { |name| ["--#{name}", path(name)] }
       [*directories, '--color=false', '--certname', NAME, '--hostcert', @authority.path("#{NAME}.pem"),
        '--hostprivkey', @authority.path("#{NAME}.key.pem"), '--localcacert', @authority.path('ca.pem'),
-       '--hostcrl', @authority.path('crl.pem'), '--facts_terminus', 'memory']
+       '--hostcrl', @authority.path('crl.pem')]
     end
 
     def reading(wall, output)

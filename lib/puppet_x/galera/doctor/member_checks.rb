@@ -26,6 +26,8 @@ module PuppetX
         SAFE_SEQUENCES = [[10, 5, 29], [10, 6, 22], [10, 11, 12], [11, 4, 6], [11, 8, 2]].freeze
         # Likewise for CVE-2026-44168, -48163, -48165 and -49261
         SECURE = [[10, 6, 27], [10, 11, 18], [11, 4, 12], [11, 8, 8], [12, 3, 2]].freeze
+        # A variable, its risky value, and the safer one. The first that the server has counts.
+        BUFFERING = [%w[innodb_data_file_buffering ON OFF], %w[innodb_flush_method fsync O_DIRECT]].freeze
         # The watcher drops a status file of more than 16 KiB.
         MAX_BYTES = 600
         MAX_LIST_BYTES = 3000
@@ -157,10 +159,9 @@ module PuppetX
             'run commands as mysql', "upgrade to MariaDB #{fixed} or later (docs/upgrades.md)"]]
         end
 
-        # From 11.0 on, the flush method only sets the default of the other variable. In 10.5, fsync is the default.
+        # In 10.5, fsync is the default.
         def buffered_data
-          name, risky, safer = %w[innodb_data_file_buffering ON OFF]
-          name, risky, safer = %w[innodb_flush_method fsync O_DIRECT] unless facts.key?(name)
+          name, risky, safer = BUFFERING.find { |variable, _| facts.key?(variable) } || BUFFERING.fetch(0)
           return [] if facts[name] != risky || status.version.to_s.start_with?('10.5.')
 
           [["has #{name} = #{risky}: a power cut soon after a large import is likely to corrupt InnoDB",
