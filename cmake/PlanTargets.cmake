@@ -63,6 +63,8 @@ function(plan_program name)
   endif()
 endfunction()
 
+find_package(Threads REQUIRED)
+
 # Boost is used through its headers, which are not ours to mend: no warnings from them.
 find_package(Boost 1.81 REQUIRED)
 add_library(plan_boost INTERFACE)

@@ -5,7 +5,6 @@ if(NOT CURL_FOUND)
   message(STATUS "libcurl: build/deps/libcurl is not there (tools/build-libcurl makes it); using the system's")
   find_package(CURL REQUIRED)
 endif()
-find_package(Threads REQUIRED)
 find_package(OpenSSL REQUIRED)
 # Apart, for the orchestrator, which needs no client.
 plan_layer(certificates SOURCES credentials.cc file_stamp.cc pem.cc trust.cc DEPENDS base SYSTEM OpenSSL::Crypto)
