@@ -10,8 +10,13 @@ endif()
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS metadata.json)
 project(galera VERSION ${version} LANGUAGES C CXX)
 
-# The tests run whole clusters, which takes many times as long without optimisation.
+# Plain cmake builds what is shipped. The tests check which libraries that needs, and are slow without optimisation.
 if(NOT CMAKE_BUILD_TYPE)
+  set(OPENSSL_USE_STATIC_LIBS ON CACHE BOOL "Link OpenSSL into the programs")
+  set(PLAN_GLIBC ${CMAKE_SOURCE_DIR}/build/deps/glibc-2.28 CACHE PATH "The result of tools/glibc-stubs")
+  if(NOT EXISTS ${PLAN_GLIBC} OR NOT EXISTS ${CMAKE_SOURCE_DIR}/build/deps/libcurl)
+    message(FATAL_ERROR "Libraries are missing. Run tools/build-libcurl, tools/fetch-libmariadb and tools/glibc-stubs, which need no root.")
+  endif()
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Release or Debug" FORCE)
 endif()
 
