@@ -103,6 +103,14 @@ tests:
     - *back
     - *waits
 
+  it waits if the view was being replaced when a member read it:
+    - *formed
+    - *crashed
+    - resources:
+        db1: { Galera_observe: { data: { <<: *one, companions: ~ } } }
+    - *back
+    - *waits
+
   it waits if only copies from the stops name the component:
     - *formed
     - *crashed
