@@ -19,6 +19,7 @@
 #include "watch/check_log.h"
 #include "watch/descriptor.h"
 #include "watch/writer/elector.h"
+#include "watch/fence_witness.h"
 #include "watch/health_server.h"
 #include "watch/log.h"
 #include "watch/writer/stop_notice.h"
@@ -190,6 +191,7 @@ Availability Service::answer_check(const HealthServer::Request& request) {
 Availability Service::answer_path(const HealthServer::Request& request, const Availability& general, Elector::Member member) {
   if (request.path == Elector::kMembersPath) return elector_.answer_member(member.fitness);
   if (request.path == Elector::kNamePath) return elector_.answer_name();
+  if (request.path.starts_with(kFencePath)) return answer_about_fence(request.path.substr(kFencePath.size()));
   checks_.record(request.peer, general.available, CheckLog::Clock::now());
   if (request.path == Elector::kPath) {
     const auto proxy = parse_proxy_check(request.query);

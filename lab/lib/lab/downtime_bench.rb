@@ -13,13 +13,15 @@ module Lab
   class DowntimeBench
     # galera::member names these, so that a new cluster chooses mariabackup.
     PACKAGES = %w[mariadb-backup socat openssl].freeze
+    METHODS = %w[mariabackup rsync].freeze
     VALUES = ProxyHost::VALUES.merge('member_parameters' => { 'sst_packages' => PACKAGES }).freeze
 
-    def initialize(megabytes: [100, 1000], megabits: 200, rounds: 3, cases: DowntimeTrial::CASES)
+    def initialize(megabytes: [100, 1000], megabits: 200, rounds: 3, cases: DowntimeTrial::CASES, methods: METHODS)
       @sizes = megabytes
       @megabits = megabits
       @rounds = rounds
       @cases = cases
+      @methods = methods
     end
 
     # Prints a line for each size, case and cluster. Raises if an acknowledged row is lost.
@@ -73,9 +75,9 @@ module Lab
       end
     end
 
-    # Only the power cut needs full transfers, so only there does the method matter.
+    # Only an outage of all members needs full transfers, so only there does the method matter.
     def compare(megabytes, name)
-      methods = name == 'power_cut' ? %w[mariabackup rsync] : %w[rsync]
+      methods = %w[power_cut site_outage].include?(name) ? @methods : %w[rsync]
       rounds = Array.new(@rounds) do
         { 'module' => with_module(name) }.merge(methods.to_h { |sst| ["by hand, #{sst}", by_hand(name, sst)] })
       end
@@ -85,6 +87,7 @@ module Lab
     def with_module(name)
       @clusters.forget_runs
       result = Shell.step("#{name}, module") { DowntimeTrial.new(@clusters.agents, @proxy, by_hand: false).call(name) }
+      Server.new.start_puppet_server
       @clusters.await_agents
       result
     end
@@ -97,9 +100,9 @@ module Lab
 
     def report(label, results)
       seconds = results.map(&:seconds)
+      rounds = results.map { |one| [one.seconds.round(1), *one.ended_by].join(' by ') }
       Shell.puts_locked(format('%<label>-44s %<median>6.1f s  (rounds: %<all>s; full transfers: %<transfers>s)',
-                               label: label, median: Median.median(seconds),
-                               all: seconds.map { |one| one.round(1) }.join(', '),
+                               label: label, median: Median.median(seconds), all: rounds.join(', '),
                                transfers: results.map(&:transfers).join(', ')))
     end
   end

@@ -7,9 +7,13 @@ require_relative 'proxied_writes'
 module Lab
   # One outage of one cluster under writes, until all members are Synced again.
   class DowntimeTrial
-    CASES = %w[power_cut writer_killed other_killed writer_vanishes writer_reboots].freeze
+    CASES = %w[power_cut site_outage writer_killed other_killed writer_vanishes writer_reboots].freeze
     VANISHED_SECONDS = 15
-    Result = Struct.new(:seconds, :transfers)
+    BOOT_GAP_SECONDS = 60
+    # `ended_by`: who made the first Primary component after an outage of all members
+    Result = Struct.new(:seconds, :transfers, :ended_by)
+    TRANSFER = 'SST completed on joiner'
+    GRANT = 'bootstrapping the cluster with grant'
 
     # With `by_hand`, a script starts the cluster after an outage of all members.
     def initialize(machines, proxy, by_hand:)
@@ -20,31 +24,56 @@ module Lab
 
     def call(name)
       @machines.each(&:sync)
-      before = full_transfers
+      transfers, grants = [TRANSFER, GRANT].map { |text| logged(text) }
       seconds = @writes.downtime do
         @since = Shell.now
         send(name)
         wait_until('all to be Synced') { Status.whole?(@machines) }
         @since
       end
-      lacking = @machines.find { |machine| @writes.lost_on(machine).any? }
-      raise Error, "#{lacking.name} lacks acknowledged rows after #{name}" if lacking
-
-      Result.new(seconds, full_transfers - before)
+      check_rows(name)
+      Result.new(seconds, logged(TRANSFER) - transfers, logged(GRANT) > grants ? 'grant' : @ended_by)
     end
 
     private
 
-    # The clock starts when the power returns. A cut takes so long that the other members would catch up, and need no
-    # transfer, so their servers stop first.
+    def check_rows(name)
+      lacking = @machines.find { |machine| @writes.lost_on(machine).any? }
+      raise Error, "#{lacking.name} lacks acknowledged rows after #{name}" if lacking
+    end
+
     def power_cut
+      cut_all
+      boot_last(@machines)
+    end
+
+    # The orchestrator's host returns with the last member. The clients run in its network, which keeps its power.
+    def site_outage
+      cut_all
+      host = Server.new.machine unless @by_hand
+      host&.cut
+      NetworkCard.new(Settings::SERVER).power_on
+      @machines[..-2].each do |machine|
+        boot(machine)
+        sleep BOOT_GAP_SECONDS
+      end
+      boot_last([@machines.last, *host])
+    end
+
+    # A cut takes so long that the other members would catch up, and need no transfer, so their servers stop first.
+    def cut_all
       others = (@machines - [writer]).map { |machine| server_pid(machine) }
       @writes.commit_batch
       Process.kill(:STOP, *others)
       Machine.cut(@machines)
+    end
+
+    # The clock starts when their power returns.
+    def boot_last(machines)
       @since = Shell.now
-      Shell.in_parallel(@machines) { |machine| boot(machine) }
+      Shell.in_parallel(machines) { |machine| boot(machine) }
       HandRecovery.new(@machines).call if @by_hand
+      @ended_by = @by_hand ? 'script' : 'Galera'
     end
 
     def writer_killed
@@ -92,8 +121,8 @@ module Lab
       Shell.wait_until(what, seconds: ProxiedWrites::PATIENCE, every: 1, &condition)
     end
 
-    def full_transfers
-      @machines.sum { |one| one.run('journalctl', '--output=cat').scrub.scan('SST completed on joiner').size }
+    def logged(text)
+      @machines.sum { |one| one.run('journalctl', '--output=cat').scrub.scan(text).size }
     end
   end
 end

@@ -85,6 +85,16 @@ module Lab
       start_puppet_server
     end
 
+    # Debian's unit now and then fails at once, when its ExecStartPost looks before the user was switched.
+    def start_puppet_server
+      machine.run('puppetserver', 'ca', 'setup') unless machine.try('test', '-d', "#{SSL_DIR}/certs").ok?
+      START_ATTEMPTS.times do
+        return if machine.try('systemctl', 'start', 'puppetserver').ok?
+      end
+      journal = machine.try('journalctl', '-u', 'puppetserver', '-n', '20', '--no-pager').out
+      raise Error, "the Puppet Server does not start:\n#{journal}"
+    end
+
     def running?
       machine.running? && machine.try('systemctl', 'is-active', '--quiet', 'puppetserver').ok?
     end
@@ -216,16 +226,6 @@ module Lab
       raise Error, "#{path} of the server is not as the lab knows it" if before == after
 
       machine.write(path, after)
-    end
-
-    # Debian's unit now and then fails at once, when its ExecStartPost looks before the user was switched.
-    def start_puppet_server
-      machine.run('puppetserver', 'ca', 'setup') unless machine.try('test', '-d', "#{SSL_DIR}/certs").ok?
-      START_ATTEMPTS.times do
-        return if machine.try('systemctl', 'start', 'puppetserver').ok?
-      end
-      journal = machine.try('journalctl', '-u', 'puppetserver', '-n', '20', '--no-pager').out
-      raise Error, "the Puppet Server does not start:\n#{journal}"
     end
 
     def installed?(release)

@@ -7,6 +7,7 @@ require_relative 'deadline'
 require_relative 'fence'
 require_relative 'marks'
 require_relative 'records'
+require_relative 'witness'
 
 module PuppetX
   module Galera
@@ -26,7 +27,7 @@ module PuppetX
           # The block returns the state UUID of the running server, or nil.
           def watch(&running)
             fence.disarm unless @config.fenced?
-            @rival = @deadline.call { review(&running) }
+            @rival = Witness.new(@config.name).record { @deadline.call { review(&running) } }
             @marks.delete(Fence::OVERRIDE) if fence.demotions.empty?
           rescue Fence::Closed
             stop_server if yield

@@ -15,7 +15,7 @@ module PuppetX
     module Backup
       module Sites
         # Applies the Fence before a start of the database. Without the repository a member may join the others, which
-        # have passed the fence, but may not start or restore the cluster.
+        # have passed the fence, but may not start the cluster. It may restore its last component only with a Witness.
         class StartCheck
           FIRST_SECONDS = 10
           RETRY_SECONDS = 5
@@ -36,6 +36,7 @@ module PuppetX
             @name = name
             @marks = marks
             @deadlines = {}
+            @witness = Witness.new(name)
             @override = File.join(marks.directory, Fence::OVERRIDE)
             @file = Background::StatusFile.new("fence-#{name}")
           end
@@ -49,7 +50,7 @@ module PuppetX
               Kernel.sleep(RETRY_SECONDS)
               seconds = Deadline::SECONDS
             end
-            FileUtils.rm_f(MemberState::FENCE_UNCHECKED) unless @only_joins
+            FileUtils.rm_f(MemberState::FENCE_UNCHECKED) unless @unchecked
           ensure
             @file.remove
           end
@@ -76,9 +77,9 @@ module PuppetX
             granted = MemberState.new.token
             raise obstacle(fence, error) if granted && now >= @grant_ends
 
-            @only_joins = fence.may_join_unchecked? && !granted && other_member_runs?(config)
-            @only_joins ? allow_joining(error) : report_wait(obstacle(fence, error))
-            @only_joins
+            @unchecked = fence.may_join_unchecked? && !granted && relies_on_others?(config, error)
+            report_wait(obstacle(fence, error)) unless @unchecked
+            @unchecked
           end
 
           def now
@@ -86,15 +87,26 @@ module PuppetX
           end
 
           def failure(fence, deadline, seconds)
-            deadline.call(seconds) { fence.pass }
+            @witness.record do
+              deadline.call(seconds) { fence.pass }
+              nil
+            end
             nil
           rescue Error => e
             e.is_a?(Fence::Closed) ? raise : e
           end
 
-          def other_member_runs?(config)
+          # A member is a witness before its server runs, so the order of the two questions matters.
+          def relies_on_others?(config, error)
             list = Server.new(config.service).configured('wsrep_cluster_address').to_s
-            Reach.any?(list.delete_prefix('gcomm://').split(','), PeerProbe::PORT)
+            addresses = list.delete_prefix('gcomm://').split(',')
+            other_runs = Reach.any?(addresses, PeerProbe::PORT)
+            if @witness.any?(addresses)
+              Puppet.warning("the server starts, because another member has found no promotion: #{error.text}")
+              return true
+            end
+            allow_joining(error) if other_runs
+            other_runs
           end
 
           def allow_joining(error)
