@@ -621,6 +621,15 @@ components:
         size: {type: integer, nullable: true, description: how many members it should have}
         bootstrapped: {type: boolean, description: whether the cluster has ever been bootstrapped}
         paused: {type: boolean, description: whether an operator has paused its automation}
+        step:
+          type: object
+          nullable: true
+          description: the one thing to do now, which is the advice of the worst cause
+          required: [code, members, text]
+          properties:
+            code: {type: string}
+            members: {type: array, items: {type: string}, description: those that it concerns; empty for the cluster}
+            text: {type: string}
         checks: {type: object, additionalProperties: true, description: the severity of each code}
         acceptances: {type: array, items: {type: object}, description: the parameter accept of galera::cluster}
         accepted: {type: array, items: {type: object}, description: the problems and notices that these set aside}

@@ -12,7 +12,7 @@ _puppet_galera_words() {
   local flags parameters previous=${COMP_WORDS[COMP_CWORD-1]} place=$((COMP_CWORD - 3))
   if ((place < 0)); then echo 'status members start exclude bootstrap backup backups check_upgrade compare completion copy_store demote doctor emergency_join emergency_start history maintenance pause open_copy promote rebuild replica restart restore restore_copy restore_table resume statements stop switchover'; return; fi
   case ${COMP_WORDS[2]} in
-    status) parameters='cluster' flags='--orchestrator --offline --watch --nagios --max-age --dry-run --help --json --noop --render-as --yes' ;;
+    status) parameters='cluster' flags='--orchestrator --offline --watch --nagios --timeout --max-age --dry-run --help --json --noop --render-as --yes' ;;
     members) parameters='cluster' flags='--orchestrator --dry-run --help --json --noop --render-as --yes' ;;
     start) parameters='cluster' flags='--orchestrator --reason --timeout --dry-run --help --json --noop --render-as --yes' ;;
     exclude) parameters='cluster member' flags='--orchestrator --forget --yes --reason --dry-run --help --json --noop --render-as' ;;

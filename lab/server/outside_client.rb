@@ -7,6 +7,8 @@
 #   members    addresses, to each of which it writes once a second, with an ordinary account on a new connection
 #   proxy      the same for the address of a proxy
 #   pools      by name, the address to which a client keeps its connections, with its driver's defaults
+#   sessions   pairs of a name and an address, on each of which a client keeps one session, and reads once a second
+#   peak       addresses, to each of which 40 clients send slow statements
 #   ca         the file with which all clients verify the server
 
 require 'json'
@@ -14,6 +16,9 @@ require 'mysql2'
 require 'net/http'
 
 TIMEOUT = 3
+STATUS = "(SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME = 'wsrep_%s')"
+STATE = "SELECT @@hostname AS member, #{STATUS % 'cluster_conf_id'} AS view, " \
+        "NOT @@read_only AND #{STATUS % 'local_state_comment'} = 'Synced' AS fit"
 SETTINGS = JSON.parse(ARGV.first)
 
 def health(url)
@@ -55,6 +60,23 @@ rescue Mysql2::Error => e
   event.to_h.merge(error: e.message)
 end
 
+def read_state(address, kept)
+  kept[:client] ||= connect(address)
+  row = kept[:client].query(STATE).first
+  { member: kept[:member] = row['member'], view: row['view'], fit: row['fit'] == 1 }
+rescue Mysql2::Error => e
+  kept.delete(:client)&.close
+  { member: kept.delete(:member), error: e.message }
+end
+
+# SLEEP and a small thread pool stand in for busy processors.
+def burden(address)
+  client = connect(address)
+  loop { client.query('DO SLEEP(2 + RAND())') }
+rescue Mysql2::Error => e
+  { error: e.message }
+end
+
 def repeat(pause = 1.0..1.0)
   Thread.new do
     loop do
@@ -73,5 +95,10 @@ SETTINGS['pools']&.each do |name, address|
   pool = []
   repeat(0.02..0.2) { order(name, address, pool).merge(pool: name) }
 end
+SETTINGS['sessions']&.each do |name, address|
+  kept = {}
+  repeat { read_state(address, kept).merge(session: name) }
+end
+SETTINGS['peak']&.cycle(40) { |address| repeat { burden(address) } }
 $stdin.read
 exit!(0) # a thread may wait for a frozen server

@@ -27,7 +27,7 @@ target_compile_options(plan_orchestrator_postgres PRIVATE $<$<CXX_COMPILER_ID:GN
 target_include_directories(plan_orchestrator_postgres SYSTEM PRIVATE ${LIBPQ_INCLUDE_DIR})
 
 plan_layer(orchestrator
-  SOURCES checks.cc conversation.cc declaration.cc memory_loss.cc process.cc programs.cc timeline.cc
+  SOURCES checks.cc first_step.cc conversation.cc declaration.cc memory_loss.cc process.cc programs.cc timeline.cc
           service/commit.cc service/configure.cc service/dead_letters.cc service/describe.cc service/describe_net.cc
           service/events.cc service/forks.cc service/operator.cc service/service.cc service/watch.cc
   DEPENDS orchestrator_store protocol engine diagnostics values base

@@ -82,6 +82,7 @@ class Conversation {
   std::optional<Note> note;
   // What the member's watcher sees, and whether its agent should run; likewise.
   std::optional<Sighting> sighting;
+  std::optional<Sighting> other_sighting;   // the last one from another machine, or from before a boot
   CallForRun call;
 
  private:

@@ -30,6 +30,8 @@ inline constexpr std::array<std::string_view, 8> kHealths = {"failed",  "down", 
 struct Sighting {
   boost::json::object seen;
   engine::Instant heard, since;  // since: the same was seen all the time, but for positions
+  std::string address = {};      // from which it came
+  bool has_rival = false;        // two machines take turns to report as this member
 };
 
 // Why the agent of a member should run now; empty: it need not. Each answer has a number of its own.

@@ -111,6 +111,7 @@ json::object write_gauges(const Seen& seen) {
                    {"desynced_seconds", measured.desynced_seconds},
                    {"paused_percent", measured.paused_percent},
                    {"pauses_others", measured.pauses_others}};
+  if (measured.applied_rows > 0) all["applied_rows"] = measured.applied_rows;
   if (seen.probed.accounts) {
     all["sums_from"] = seen.probed.accounts->from;
     all["sums_to"] = seen.probed.accounts->to;

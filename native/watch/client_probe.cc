@@ -23,7 +23,14 @@ constexpr const char* kSettings =
     "SELECT @@bind_address, @@wsrep_node_address, @@port, @@skip_networking + 0, @@require_secure_transport + 0,"
     " @@init_connect";
 constexpr const char* kSurveyStatus =
-    "SHOW GLOBAL STATUS WHERE Variable_name IN ('Slaves_running', 'wsrep_last_committed')";
+    "SHOW GLOBAL STATUS WHERE Variable_name IN ('Slaves_running', 'wsrep_last_committed', 'wsrep_desync_count')";
+// MariaDB does not show who holds FLUSH TABLES WITH READ LOCK, which needs the privilege RELOAD. A session that has
+// been idle for a minute has forgotten its lock.
+constexpr const char* kPossibleLockers =
+    "WITH able AS (SELECT User FROM mysql.user WHERE Reload_priv = 'Y')"
+    " SELECT 1 FROM information_schema.PROCESSLIST WHERE HOST LIKE '%:%' AND IFNULL(STATE, '') NOT LIKE 'Waiting for%'"
+    " AND (COMMAND IN ('Query', 'Execute') OR TIME < 60) AND BINARY USER IN (SELECT User FROM able"
+    " UNION SELECT User FROM mysql.roles_mapping WHERE Role IN (SELECT User FROM able)) LIMIT 1";
 // Errors that do not depend on the account: syntax; no such table, column, routine, variable, value, character set,
 // collation, engine, time zone or locale.
 constexpr std::array<unsigned, 16> kMistakes{1054, 1064, 1115, 1146, 1193, 1229, 1231, 1232,
@@ -136,7 +143,7 @@ Probed ClientProbe::run_as_root(const ProbeTarget& target) {
   }
   root_rejection_.reset();
   if (root.ok()) root = session.run(kRootSession);
-  if (!root.ok()) return {login_failure(root)};
+  if (!root.ok()) return {.client = login_failure(root), .timed_out = root.error == SqlResult::kTimedOut};
   Probed found = survey(session);
   // With the watcher's accounts, the server would seem to serve clients even after it has forgotten all others.
   if (accounts_lost_) {
@@ -156,6 +163,9 @@ Probed ClientProbe::survey(Session& root) {
   for (const auto& row : status.rows) {
     const std::int64_t value = integer_of(row.at(1));
     if (row.at(0) == "Slaves_running") found.replica = value > 0;
+    if (row.at(0) == "wsrep_desync_count" && value > 0) {
+      if (const auto lockers = root.run(kPossibleLockers); lockers.ok()) found.client_may_lock = !lockers.rows.empty();
+    }
     if (row.at(0) == "wsrep_last_committed") found.accounts = account_meter_.measure(root, value);
   }
   return found;

@@ -24,6 +24,7 @@ using Clock = std::chrono::steady_clock;
 
 constexpr std::chrono::seconds kPatience{2};       // with a server that does not answer
 constexpr std::chrono::milliseconds kNextTry{250};
+constexpr std::chrono::seconds kProven{10};        // a connection that has worked for so long gets as much time
 constexpr std::chrono::minutes kDeniedPause{5};
 constexpr std::chrono::seconds kComponentPatience{1};
 constexpr std::chrono::seconds kComponentPause{10};   // after a read that hung
@@ -41,6 +42,9 @@ constexpr const char* kWaiting =
     " AND (STATE RLIKE '^waiting .*(lock|flush|certif|TOI|isolation)|^commit$|^query end|^starting|total order|replicating'"
     " OR STATE IN ('Update', 'Updating', 'Statistics') AND 0 < (SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_STATUS"
     " WHERE VARIABLE_NAME = 'Innodb_row_lock_current_waits'))";
+constexpr const char* kApplying =
+    "SELECT 'applied_rows', MAX(trx_rows_modified) FROM information_schema.INNODB_TRX"
+    " WHERE trx_mysql_thread_id IN (SELECT ID FROM information_schema.PROCESSLIST WHERE USER = 'system user')";
 // Unlike SELECT @@name, SHOW does not fail on a variable that this release lacks.
 constexpr const char* kVariables =
     "SHOW GLOBAL VARIABLES WHERE Variable_name IN ('read_only', 'max_connections', 'datadir', 'log_bin_basename',"
@@ -57,8 +61,8 @@ constexpr const char* kComponent =
     " SELECT c.cluster_uuid, c.view_id, c.view_seqno, m.node_name"
     " FROM mysql.wsrep_cluster c JOIN mysql.wsrep_cluster_members m USING (cluster_uuid)";
 // Of a member that waits for others, answers would wait, too. Whatever the site's defaults are, each statement reads
-// one fresh snapshot and leaves no transaction open.
-constexpr std::array kSession{"SET SESSION wsrep_sync_wait = 0, autocommit = 1",
+// one fresh snapshot and leaves no transaction open. In a thread pool, it goes before those of clients.
+constexpr std::array kSession{"SET SESSION thread_pool_priority = 'high'", "SET SESSION wsrep_sync_wait = 0, autocommit = 1",
                               "SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED"};
 constexpr unsigned kTooManyConnections = 1040;
 constexpr std::string_view kNoUuid = "00000000-0000-0000-0000-000000000000";
@@ -106,7 +110,8 @@ Counters read_counters(const Rows& rows) {
           .gcache_bytes = gcache_size(text(rows, "wsrep_provider_options").value_or("")),
           .cached_downto = number(rows, "wsrep_local_cached_downto"),
           .waiting_sessions = number(rows, "waiting_sessions").value_or(0),
-          .dirty_bytes = number(rows, "Innodb_buffer_pool_bytes_dirty").value_or(0)};
+          .dirty_bytes = number(rows, "Innodb_buffer_pool_bytes_dirty").value_or(0),
+          .applied_rows = number(rows, "applied_rows").value_or(0)};
 }
 
 std::optional<std::int64_t> read_weight(const Rows& rows) {
@@ -186,7 +191,8 @@ struct Database::State {
   Clock::time_point refused{};
   std::optional<Talk<Answer>> talk;  // that is not over: the server has yet to answer
   Clock::time_point begun{};         // that talk
-  Clock::duration limit = kPatience; // after which it is given up
+  Clock::time_point logged_in{};
+  Clock::duration limit = kPatience; // after which the talk is given up
   bool on_reserve = false;           // the connection may be the one that is reserved for administrators
   Clock::time_point no_component_before{};
   std::string directory, password;   // of the watcher's account
@@ -245,20 +251,24 @@ Talk<Answer> Database::State::begin_talk() {
       co_return Answer{.sql = Sql::denied};
     }
     refusal.clear();
+    logged_in = Clock::now();
     for (const char* statement : kSession) {
       Operation<int> session = ask(statement);
-      co_await session;              // a server without Galera does not know the first one
+      co_await session;              // a server without Galera does not know all of them
     }
   }
   Rows rows;
-  for (const char* query : {kStatus, kVariables, kWaiting}) {
+  for (const char* query : {kStatus, kVariables, kWaiting, kApplying}) {
     // The list of sessions is costly on a busy server, and matters only while nothing commits.
-    if (query == kWaiting && (number(rows, "wsrep_last_committed") != seqno || number(rows, "Threads_running").value_or(0) < 2)) break;
+    const bool lists_sessions = query == kWaiting || query == kApplying;
+    if (lists_sessions && number(rows, "wsrep_last_committed") != seqno) break;
+    if (query == kWaiting && number(rows, "Threads_running").value_or(0) < 2) continue;
+    if (query == kApplying && number(rows, "wsrep_local_recv_queue").value_or(0) == 0) continue;
     Operation<int> question = ask(query);
     const bool failed = co_await question != 0;
     Operation<MYSQL_RES*> reply = take_rows();
     const std::unique_ptr<MYSQL_RES, FreeResult> result(failed ? nullptr : co_await reply);
-    if (!result && query == kWaiting) break;   // a server that rejects queries
+    if (!result && lists_sessions) break;   // a server that rejects queries
     if (!result || mysql_num_fields(result.get()) < 2) {
       connection.reset();
       co_return Answer{.sql = Sql::silent};
@@ -300,7 +310,7 @@ Answer Database::State::go_on(Clock::duration patience) {
   }
   Answer answer = talk->answer();
   talk.reset();
-  limit = kPatience;
+  limit = connection && now >= logged_in + kProven ? kProven : kPatience;
   return answer;
 }
 

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <csignal>
 #include <cstdlib>
+#include <fstream>
 #include <iostream>
 #include <string>
 #include <string_view>
@@ -13,6 +14,7 @@
 #include "transport/client.h"
 #include "watch/client_probe.h"
 #include "watch/database.h"
+#include "watch/gcache_file.h"
 #include "watch/log.h"
 #include "watch/service.h"
 #include "watch/writer/stop_notice.h"
@@ -36,6 +38,7 @@ constexpr std::string_view kUsage =
     "  --reserve-writer                be the writer only while no other member can\n"
     "  --hand-over                     before the server stops: if it is the writer, give it up to 10 seconds to hand over\n"
     "  --probe PID                     check once whether this server serves a client: prints served, refused or unknown\n"
+    "  --gcache-end FILE               print the last seqno in the gcache of a server that has crashed, if that is known\n"
     "  --cards DIRECTORY               where agent runs write the watcher's settings (default: /var/lib/galera-watch)\n"
     "  --version                       print the version and exit\n"
     "  --help                          print this help and exit\n";
@@ -66,6 +69,13 @@ int probe_once(int pid, const std::string& directory) {
   else if (answer.local_state == "Synced" && answer.rejects_queries) check = {.verdict = Verdict::refused, .reason = "it rejects queries"};
   std::cout << name_of(check.verdict) << (check.reason.empty() ? "" : ": ") << check.reason << '\n';
   return check.verdict == Verdict::served ? 0 : 1;
+}
+
+int print_gcache_end(const std::string& path) {
+  std::ifstream file(path, std::ios::binary);
+  const auto seqno = plan::watch::end_of_crashed_gcache(file);
+  if (seqno) std::cout << *seqno << '\n';
+  return seqno ? 0 : 1;
 }
 
 int hand_over(const plan::watch::Options& options) {
@@ -104,6 +114,7 @@ int main(int argc, char** argv) {
       std::cout << "galera-watch " << PLAN_VERSION << '\n';
       return 0;
     }
+    if (word == "--gcache-end" && has_value) return print_gcache_end(std::string(words[i + 1]));
     if (word == "--no-agent-runs") {
       options.watcher.agent_runs = false;
     } else if (word == "--available-when-donor") {

@@ -19,10 +19,12 @@
 #include "watch/puppet_agent.h"
 #include "watch/replication_meter.h"
 #include "watch/server_state.h"
+#include "watch/silence_meter.h"
 #include "watch/stall_meter.h"
 #include "watch/start_counter.h"
 #include "watch/status_files.h"
 #include "watch/systemd.h"
+#include "watch/vital_signs.h"
 #include "watch/work_monitor.h"
 
 namespace plan::watch {
@@ -74,6 +76,11 @@ struct Observer::State {
   StartCounter starts = {};
   DiskMeter disk_meter = {};
   FaultHistory history;
+  SilenceMeter silence_meter = {};
+  ClientTraffic traffic = {};
+  std::optional<Silence> silence = {};
+  Clock::time_point last_reply{};   // to a client, while the probe timed out
+  bool client_may_lock = false;     // a server that is full or slow cannot be probed
 
   Status connect();
   Result<Unit> look_at_unit();
@@ -129,7 +136,13 @@ AgentState Observer::State::look_at_agent() {
 }
 
 Answer Observer::State::ask_server(const Unit& server) {
-  Answer answer = database.ask(server.main_pid);
+  const int pid = server.main_pid;
+  silence_meter.record_cpu(cpu_time_of(pid), Clock::now());
+  Answer answer = database.ask(pid);
+  silence_meter.record_cpu(cpu_time_of(pid), Clock::now());
+  // A server that refuses or closes the connection is not merely slow.
+  const bool waits = answer.sql != Sql::silent || answer.connections_full || database.descriptor() >= 0;
+  silence = silence_meter.observe(pid, waits ? answer : Answer{}, [&](int port) { return traffic.has_replied(pid, port); }, Clock::now());
   recorder.observe(answer, server.invocation, [this] { return database.read_component(); });
   database.free_reserved_connection();
   if (answer.sql == Sql::denied) {
@@ -178,6 +191,11 @@ Seen Observer::State::seen_with(Server server, Answer answer, const std::string&
   seen.last_run = last_run(agent);
   seen.work = status_files.read();
   if (auto work = long_work.poll(seen, Clock::now()); !work.empty()) seen.work["server"] = std::move(work);
+  if (server == Server::running) seen.silence = silence;
+  if (seen.probed.timed_out && traffic.has_replied(last.main_pid, seen.answer.port)) last_reply = Clock::now();
+  seen.slow_logins = seen.probed.timed_out && Clock::now() < last_reply + SilenceMeter::kHangTime;
+  client_may_lock = seen.answer.local_state != "Synced" && seen.probed.client_may_lock.value_or(client_may_lock);
+  seen.locked_by_client = client_may_lock && !long_work.is_donating();
   seen.failed_starts = starts.observe(server, long_work.is_transferring());
   return seen;
 }

@@ -7,6 +7,7 @@ namespace {
 
 // A backlog is noted at most once in this fraction of the lag, so that a stall of weeks takes little memory.
 constexpr int kLagResolution = 50;
+constexpr std::chrono::seconds kGrowthTime{10};
 
 std::int64_t seconds_between(ReplicationMeter::Time from, ReplicationMeter::Time to) {
   return std::chrono::duration_cast<std::chrono::seconds>(to - from).count();
@@ -34,6 +35,11 @@ std::optional<Replication> ReplicationMeter::measure(const Answer& answer, Time 
   // The oldest sample is up to a poll younger than the window. A much shorter time must not count as the whole window.
   const auto span = std::max<std::chrono::nanoseconds>(now - samples_.front().at, kWindow - kWindow / 10);
 
+  const bool grows = std::ranges::any_of(samples_, [&](const auto& sample) {
+    const std::int64_t rows = sample.counters.applied_rows;
+    return now < sample.at + kGrowthTime && rows > 0 && rows < counters.applied_rows;
+  });
+
   return Replication{
       .recv_queue = counters.recv_queue,
       .send_queue = counters.send_queue,
@@ -41,6 +47,7 @@ std::optional<Replication> ReplicationMeter::measure(const Answer& answer, Time 
       .desynced_seconds = seconds_between(desynced_.value_or(now), now),
       .paused_percent = std::clamp<std::int64_t>(100 * paused / span, 0, 100),
       .pauses_others = counters.flow_control_requested || counters.flow_control_sent > first.flow_control_sent,
+      .applied_rows = grows ? counters.applied_rows : 0,
   };
 }
 

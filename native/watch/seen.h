@@ -51,6 +51,7 @@ struct Counters {
   std::optional<std::int64_t> cached_downto = {};       // nothing while the gcache is empty
   std::int64_t waiting_sessions = 0;                    // counted only while nothing commits
   std::int64_t dirty_bytes = 0;                         // in InnoDB's buffer pool
+  std::int64_t applied_rows = 0;                        // of an applier's open transaction; only while nothing commits
 
   bool operator==(const Counters&) const = default;
 };
@@ -63,6 +64,7 @@ struct Replication {
   std::int64_t desynced_seconds = 0;
   std::int64_t paused_percent = 0;     // the share of recent time in which flow control paused writes
   bool pauses_others = false;          // this server has asked for that
+  std::int64_t applied_rows = 0;       // of one transaction, if that has grown in the last seconds
 
   bool operator==(const Replication&) const = default;
 };
@@ -99,6 +101,14 @@ struct Answer {
   int port = 0;                                     // for clients
 
   bool operator==(const Answer&) const = default;
+};
+
+// Of a server that runs, and does not answer in time: see silence_meter.h
+struct Silence {
+  Answer last_answer;
+  bool hangs = false;
+
+  bool operator==(const Silence&) const = default;
 };
 
 // Why the last agent run could not help.
@@ -138,6 +148,8 @@ struct Probed {
   std::optional<AccountSums> accounts = {};
   bool accounts_lost = false;  // in its tables; the server may still know them
   bool replica = false;        // it replicates from another server
+  std::optional<bool> client_may_lock = {};   // a remote session may hold the read lock that desyncs it
+  bool timed_out = false;                     // before root had logged in on the Unix socket
 
   bool operator==(const Probed&) const = default;
 };
@@ -228,6 +240,9 @@ struct Seen {
   History history = {};
   Verdicts verdicts = {};
   DutyReport duties = {};
+  std::optional<Silence> silence = {};
+  bool slow_logins = false;                    // while it answers the clients that it has
+  bool locked_by_client = false;               // see Probed::client_may_lock
 
   bool operator==(const Seen&) const = default;
 };

@@ -159,11 +159,13 @@ std::string Service::drained_invocation(const Seen& seen) const {
 
 Availability Service::available(const std::vector<std::optional<Seen>>& seen) const {
   const auto server = std::ranges::find_if(seen, [](const auto& one) { return one && one->answer.sql != Sql::none; });
-  return availability(seen, options_.rules, drained_invocation(server == seen.end() ? Seen{} : **server), is_disabled());
+  return availability(seen, options_.rules, drained_invocation(server == seen.end() ? Seen{} : **server), is_disabled(),
+                      elector_.has_displaced());
 }
 
 Assessment Service::duties_of(const Seen& seen) const {
-  return assess(seen, {options_.rules, options_.health_port && is_disabled(), is_drained(seen, drained_invocation(seen))});
+  return assess(seen, {options_.rules, options_.health_port && is_disabled(), is_drained(seen, drained_invocation(seen)),
+                       elector_.has_displaced()});
 }
 
 // A node has one database server. Its other members are arbitrators.

@@ -51,7 +51,8 @@ boost::json::object WorkMonitor::sample(Server server, bool synced, std::int64_t
   if (!synced) guard_transfers();
   const auto work = find_long_work(sources_, server);
   transferring_ = work && work->task == "transfer";
-  if (!work || work->task != "donation") {
+  donating_ = work && work->task == "donation";
+  if (!work || !donating_) {
     donated_bytes_.reset();
   } else if (!donated_bytes_) {
     donated_bytes_ = transfer_bytes(sources_.proc / std::to_string(work->pid) / "cwd");

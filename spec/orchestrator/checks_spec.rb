@@ -11,7 +11,7 @@ RSpec.describe 'the table of checks' do
   db3 = FakeMembers::NAMES.last
   # A second code in the same real report
   companions = { 'member_behind' => 'writes_stalled', 'no_writer' => 'client_port_unreachable',
-                 'client_port_unreachable' => 'no_writer' }
+                 'client_port_unreachable' => 'no_writer', 'large_transaction' => 'writes_stalled' }
 
   before(:all) { @daemon = ReusableDaemon.new }
   after(:all) { @daemon.stop }

@@ -65,6 +65,21 @@ RSpec.describe 'The configuration of galera::haproxy' do
     expect(readers.map { |socket, _| socket.wait_readable(0) }).to all(be_nil)
   end
 
+  it 'keeps readers that have filled the other members from the writer' do
+    db1.state = db2.state = 'standby/full/keep'
+    start_proxy
+    await_route('db3')
+    await { reader_verdicts == %w[404 404 404] }
+    expect(connect.last).to eq('db3')
+  end
+
+  it 'comes with a notice if the host lacks an address on which it listens' do
+    allow(PuppetX::Plan::Operator).to receive(:at).and_raise(PuppetX::Plan::Operator::Failed)
+    expect(Puppet).to receive(:notice).once.with(/does not have the address 192.0.2.77/)
+    PuppetX::Galera::HaproxyConfig.new('path' => File::NULL)
+                                  .fill("  bind 192.0.2.77:3306 transparent\n  bind 127.0.0.1:3307 transparent\n")
+  end
+
   it 'sends readers to a last choice only if not even the writer is better' do
     db1.state = db2.state = 'standby/last/keep'
     start_proxy

@@ -103,6 +103,19 @@ RSpec.describe 'what an operator reads' do
     end
   end
 
+  it 'answers Nagios by itself if the orchestrator accepts and stays silent' do
+    TCPServer.open('127.0.0.1', 0) do |silent|
+      expect(@host.run(*%W[puppet galera status --nagios --timeout 1 --orchestrator https://127.0.0.1:#{silent.addr[1]}]))
+        .to eq([3, "UNKNOWN: no answer within 1 s\n", ''])
+    end
+  end
+
+  it 'compares a Synced member that is disabled for load balancers' do
+    cluster.replay('member_disabled')
+    job = PuppetX::Galera::ClusterJob.new(PuppetX::Plan::Operator.at(url), 'cluster_1', 'compare', {})
+    expect(job.tap { job.submit(apply: false) }.members).to include(db3)
+  end
+
   it 'tells Nagios of a healthy cluster, a warning, and a missing orchestrator' do
     check = -> { PuppetX::Galera::Cli::NagiosStatus.of(galera(:status)).then { |one| [one.exit_code, one.to_s] } }
     expect(check.call).to eq([0, 'OK: cluster_1: healthy'])

@@ -14,6 +14,7 @@ RSpec.describe 'the Bolt tasks' do
     (face.actions - %i[help completion]).each do |action|
       parameters = JSON.parse(File.read(File.join(folder, "#{action}.json"))).fetch('parameters').keys
       options = face.get_action(action).options.map(&:to_s) - %w[offline accept_data_loss watch nagios]
+      options.delete('timeout') if action == :status # it belongs to --nagios
       argument = { open_copy: 'directory' }[action]
       expect(parameters - %w[cluster member action release line lines schema table] - [argument])
         .to match_array(options.map { |name| %w[yes dry_run].include?(name) ? 'confirm' : name })

@@ -2,7 +2,7 @@
 
 require 'socket'
 require_relative '../support/browser'
-require_relative '../support/staged_cluster'
+require_relative '../support/status_cases'
 
 RSpec.describe 'the page of a cluster with several problems' do
   let(:address) { TCPServer.open('127.0.0.1', 0) { |free| "127.0.0.1:#{free.addr[1]}" } }
@@ -22,6 +22,13 @@ RSpec.describe 'the page of a cluster with several problems' do
     browser.see 'critical', '#cluster-health'
     expect(browser.text('#problems > li')).to match(/db1\S+ db2\S+ db3\S+ each has a certificate .* expired/)
     expect(browser.driver.title).to eq('critical: cluster_1')
+  end
+
+  it 'begins with one step, and has one entry for a fault of all members' do
+    StagedCluster.new(daemon).instance_exec(&StatusCases::CASES.fetch('slow storage on all').last)
+    browser.driver.get("http://#{address}/")
+    browser.see 'check the storage that the members share', '#step'
+    expect(browser.driver.find_elements(css: '#problems > li, #waits > li, #cluster .next').size).to eq(1)
   end
 
   it 'shows one cause with one command, and the consequences below it' do

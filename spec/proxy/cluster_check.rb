@@ -11,7 +11,8 @@ RSpec.describe 'The clients of two proxies' do
   before(:all) do
     File.write('/etc/hosts', "127.0.0.1 localhost\n#{first} proxy1\n#{second} proxy2\n")
     Puppet.initialize_settings
-    WatchedCluster.form(*(@servers = WatchedCluster.servers))
+    WatchedCluster.form(*(@servers = WatchedCluster.servers),
+                        options: %w[--thread-handling=pool-of-threads --thread-pool-size=2])
   end
 
   after(:all) { @servers.each(&:remove) }
@@ -53,8 +54,8 @@ RSpec.describe 'The clients of two proxies' do
     ends.permutation { |from, to| drop("ip saddr #{from} ip daddr #{to}") }
   end
 
-  def connect(host)
-    command = %W[mariadb --no-defaults --skip-ssl --skip-reconnect --unbuffered -BN -uapp -h#{host} shop]
+  def connect(host, *login)
+    command = %W[mariadb --no-defaults --skip-ssl --skip-reconnect --unbuffered -BN -uapp -h#{host} shop] + login
     IO.popen(command, 'r+', err: File::NULL).tap { |session| sessions << session }
   end
 
@@ -89,6 +90,61 @@ RSpec.describe 'The clients of two proxies' do
       expect(ask(connect(first), 'SET innodb_lock_wait_timeout = 30; REPLACE t VALUES (1); SELECT 1')).to eq('1')
       nft('flush ruleset')
       expect(ask(direct, 'SELECT 1')).to eq('1')
+    end
+  end
+
+  it 'get the locks of an application whose host is gone' do
+    ask(connect(second), 'BEGIN; REPLACE t VALUES (1); SELECT 1')
+    sever(second, '127.0.0.1')
+    expect(ask(connect(first), 'SET innodb_lock_wait_timeout = 57; REPLACE t VALUES (1); SELECT 1')).to eq('1')
+  end
+
+  context 'while a read lock on the writer holds up their writes' do
+    let(:waiting) { connect(second).tap { |session| session.puts('REPLACE t VALUES (4);') } }
+
+    it 'finish the dump that one of them makes' do
+      writer.sql('GRANT RELOAD, SELECT ON *.* TO dumper IDENTIFIED BY "lab"')
+      dump = connect(first, '-udumper', '-plab')
+      ask(dump, 'FLUSH TABLES WITH READ LOCK; SELECT 1')
+      waiting
+      expect([ask(dump, "DO SLEEP(30); UNLOCK TABLES; DO SLEEP(3); #{name_query}"), ask(waiting, name_query)])
+        .to all(eq(writer.name))
+    ensure
+      writer.sql('KILL USER dumper')
+    end
+
+    it 'get another writer if the lock is a local one' do
+      lock = writer.session('FLUSH TABLES WITH READ LOCK; SELECT 1').tap(&:readline)
+      expect(ask(waiting, name_query)).to be_nil
+      writer_behind(*addresses, among: others)
+    ensure
+      lock.close
+    end
+  end
+
+  context 'when they have taken all threads of the pool' do
+    before { @servers.each { |one| one.sql('SET GLOBAL thread_pool_max_threads = 8') } }
+    after { @servers.each { |one| one.sql('SET GLOBAL thread_pool_max_threads = DEFAULT') } }
+
+    def at_once(count, statements)
+      Array.new(count) { connect('127.0.2.1') }.each { |session| ask(session, 'SELECT 1') }
+           .map { |session| Thread.new { ask(session, statements) } }
+    end
+
+    it 'keep their sessions and their writer, which reports that it is overloaded' do
+      clients = at_once(24, "#{'DO SLEEP(4);' * 3} #{name_query}")
+      writer.await { |now| now['codes'].include?('member_overloaded') || clients.none?(&:alive?) }
+      codes = writer.report.dig('details', 'codes')
+      expect(clients.map(&:value)).to all(eq(writer.name))
+      expect(codes).to eq(%w[member_overloaded])
+    end
+
+    # A sleeping session notices that its client has gone, so the first writer could take over again.
+    it 'leave a writer that answers nobody, but not the next one on which they do the same' do
+      expect(at_once(12, 'SELECT SLEEP(50)').map(&:value)).to all(be_nil)
+      successor = writer_behind(*addresses, among: others)
+      until_later = "DO SLEEP(GREATEST(0, #{Time.now.to_i + 38} - UNIX_TIMESTAMP()))"
+      expect(at_once(12, "#{until_later}; #{name_query}").map(&:value)).to all(eq(successor.name))
     end
   end
 

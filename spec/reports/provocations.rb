@@ -57,12 +57,31 @@ module Provocations
     'locks' => lambda {
       sessions = [lock(db3, 'LOCK TABLES shop.t WRITE'), write_rows]
       record('writes_stalled')
-      record('member_behind') { |now| now['lag_seconds'] >= 20 }
+      record('member_behind')
       record('flow_control', all) { |now| now['paused_percent'] >= 95 }
       sessions.each(&:close)
       sessions = [lock(db3, 'FLUSH TABLES WITH READ LOCK'), write_rows]
       record('member_desynced')
       sessions.each(&:close)
+    }
+  }.freeze
+
+  LOAD = {
+    'peak' => lambda {
+      db3.stop('TERM')
+      db3.start('--thread-handling=pool-of-threads', '--thread-pool-max-threads=8', '--thread-pool-size=2')
+      clients = Array.new(30) { db3.session('DO SLEEP(5);' * 3, '--user=app', '--protocol=tcp', "-h#{db3.address}") }
+      record('member_overloaded') { |now| now['codes'].include?('member_overloaded') && now['sql'] == 'silent' }
+      clients.each { |client| Process.kill('KILL', client.pid) && client.close }
+      db3.stop('TERM')
+      db3.start
+    },
+    'large_transaction' => lambda {
+      db1.sql('USE shop; CREATE TABLE heap (n INT); INSERT heap SELECT * FROM seq_1_to_14000')
+      db1.sql('DELETE FROM shop.heap WHERE n > 12500') # without a key, an applier scans the table for each row
+      session = write_rows
+      record('large_transaction', [db3, db2, db1]) { |now| now['writes_stalled'] }
+      session.close
     }
   }.freeze
 
@@ -175,5 +194,5 @@ module Provocations
     }
   }.freeze
 
-  ALL = CLIENTS.merge(MACHINE, DATA).freeze
+  ALL = CLIENTS.merge(LOAD, MACHINE, DATA).freeze
 end

@@ -12,11 +12,11 @@ module WatchedCluster
     (1..3).map { |number| WatchedServer.new(number) }
   end
 
-  def form(first, *others)
+  def form(first, *others, options: [])
     system('mariadb-install-db', '--no-defaults', *first.options.first(2), '--skip-test-db',
            out: File::NULL, exception: true)
-    first.start('--wsrep-new-cluster')
+    first.start('--wsrep-new-cluster', *options)
     first.sql('CREATE DATABASE shop; CREATE TABLE shop.t (id SERIAL); CREATE USER app; GRANT ALL ON shop.* TO app')
-    others.each(&:start)
+    others.each { |one| one.start(*options) }
   end
 end

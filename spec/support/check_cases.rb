@@ -13,14 +13,15 @@ module CheckCases
     'its server is not Synced' => %w[member_down member_needs_agent member_stopped_by_hand member_waiting start_failing
                                      member_starting start_fenced transfer_failing work_stalled],
     'nothing is known against it' => %w[clients_unproven member_silent no_watcher watcher_denied],
-    'all members may have it' => %w[client_certificate_expired member_behind writes_stalled],
+    'all members may have it' => %w[client_certificate_expired large_transaction member_behind member_overloaded
+                                    writes_stalled],
     'proxies or a drain take its clients' => %w[client_port_unreachable health_port_failing member_withdrawn
                                                 upgrade_unfinished],
     'another code comes with it' => %w[writer_full],
     'it still does its work' => %w[agent_disabled agent_noop arbitrator_detached archiver_failed backup_failed
                                    client_certificate_expiring client_certificate_refused disk_low expiry_failed
                                    hosts_can_be_blocked member_crashes rehearsal_error replica_stopped
-                                   settings_reverted stop_delayed fence_unreadable]
+                                   settings_reverted stop_delayed fence_unreadable member_copied]
   }.values.flatten.freeze
   # Of the clusters that are not declared as usual
   DECLARATIONS = {
@@ -60,6 +61,7 @@ module CheckCases
     },
     'health_unknown' => -> { see(ALL) },
     'member_silent' => -> { restart_orchestrator.then { see([1, 2]) } },
+    'member_copied' => -> { 2.times { see(2, boot_id: 'original').then { see(2, boot_id: 'copy', **DOWN) } } },
     'agent_noop' => -> { see(3, noop: true) },
     'settings_reverted' => -> { member(3).announce(reverted: { digests: [], reason: 'a typo' }) },
     'stop_delayed' => -> { member(3).announce(delayed: true).then { see([1, 2], read_only: true) } },

@@ -10,6 +10,7 @@ module FullSuite
   RUNNERS = { 'bolt/tasks' => 'tools/test-bolt', 'comparison/cluster' => 'tools/test-comparison',
               'probe/server' => 'tools/test-probe', 'proxy/cluster' => 'tools/test-proxy',
               'transfer/site' => 'tools/test-transfer',
+              'plans/absence_mutants' => 'bundle exec rspec spec/plans/absence_mutants_check.rb',
               'backup/bucket_pause' => 'tools/test-backup bucket_pause --tag ~long' }.freeze
   OTHERS = [
     './run-tests sanitizers', './run-tests searches', './run-tests long_specs',
@@ -18,6 +19,7 @@ module FullSuite
     'tools/test-proxy debian13', 'tools/test-transfer debian13',
     *%w[bucket bucket_replica bucket_runs].map { |part| "tools/test-backup #{part} current-rclone" },
     *%w[puppet7 openvox8 openvox9 ruby2.7].map { |puppet| "tools/test-on #{puppet}" },
+    'lab/incomplete-outages --count 5',
     'lab/outages --known --seed 1', 'lab/outages --pairs --seed 1 --count 13', 'lab/outages --seed 1 --count 5'
   ].freeze
   # They repeat others at greater length, for changes to the C++ code or to uploads.
@@ -28,7 +30,7 @@ module FullSuite
     /sanitized_searches/ => 90,
     /sanitizers|--pairs|tag long|pause current/ => 30,
     /outages --|test-on|slow-recovery-and/ => 15,
-    /record-reports|searches|long_specs|upstream|ctest|test-transfer|with-history/ => 10,
+    /record-reports|searches|long_specs|upstream|ctest|test-transfer|test-proxy|with-history/ => 10,
     /-fails-\w+\z|second-site|one-of-each|restore-po|bucket_pause|differential|replica_cuts/ => 10,
     /\Atools|unfit-member|faults-and|turns-with|zones/ => 5,
     /upgrade|how-to|standby|keys-|site-[lrm]|-from-0|manifest-of|-outages|cluster-life/ => 5,

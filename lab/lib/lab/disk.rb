@@ -86,6 +86,13 @@ module Lab
       mount
     end
 
+    def frozen
+      Shell.run('fsfreeze', '--freeze', volume)
+      yield
+    ensure
+      Shell.run('fsfreeze', '--unfreeze', volume)
+    end
+
     private
 
     def path(name)

@@ -7,7 +7,7 @@ require_relative 'proxied_writes'
 module Lab
   # One outage of one cluster under writes, until all members are Synced again.
   class DowntimeTrial
-    CASES = %w[power_cut site_outage writer_killed other_killed writer_vanishes writer_reboots].freeze
+    CASES = %w[power_cut site_outage writer_killed other_killed writer_frozen writer_vanishes writer_reboots].freeze
     VANISHED_SECONDS = 15
     BOOT_GAP_SECONDS = 60
     # `ended_by`: who made the first Primary component after an outage of all members
@@ -82,6 +82,12 @@ module Lab
 
     def other_killed
       kill((@machines - [writer]).last)
+    end
+
+    def writer_frozen
+      Process.kill(:STOP, pid = server_pid(writer))
+      sleep VANISHED_SECONDS
+      Process.kill(:CONT, pid)
     end
 
     def writer_vanishes

@@ -37,6 +37,11 @@ module Lab
           timeout connect 5s
           timeout client 8h
           timeout server 8h
+          # Or clients hang for hours on a machine that has booted before its checks have failed.
+          option srvtcpka
+          srvtcpka-idle 1s
+          srvtcpka-intvl 1s
+          srvtcpka-cnt 30
           option httpchk
           default-server check port 9200 on-marked-down shutdown-sessions
           #{@members.map { |one| "server #{one.name} #{one.address} #{'backup' if one != @members.first}" }.join("\n")}

@@ -2,6 +2,7 @@
 
 require 'json'
 require 'rbconfig'
+require_relative 'session_cuts'
 
 module Lab
   # Judges the status by what an application experiences. lab/server/outside_client.rb collects the events.
@@ -43,11 +44,10 @@ module Lab
                'w', out: [log, 'a'], &block)
       raise Error, "the outside client failed: see #{log}" unless Process.last_status.success?
     end
-    private_class_method :run
 
-    # Each event has `at`, and `health`, `wrote`, `pool` or `error`. Those of writes through the proxy have `proxied`.
+    # Each event has `at`, and `health`, `wrote`, `pool`, `session` or `error`. Writes through the proxy are `proxied`.
     def initialize(events, pools: [])
-      @events = events.sort_by { |event| event['at'] }
+      @sessions, @events = events.sort_by { |event| event['at'] }.partition { |event| event['session'] }
       @pools = pools
     end
 
@@ -70,6 +70,10 @@ module Lab
 
     def proxy_lag_seconds
       lag { |event| event['wrote'] && event['proxied'] }
+    end
+
+    def needless_cuts
+      SessionCuts.new(@sessions).complaints
     end
 
     # By rule. During `planned` work, no transaction may be interrupted.

@@ -41,6 +41,11 @@ module Lab
       PLANNED.include?(event)
     end
 
+    # A proxy that has lost its way to the writer cannot do what a direct client does.
+    def may_move_clients?
+      planned? || event == :proxy_loses_writer
+    end
+
     def full?
       event == :all_lose_power
     end

@@ -20,6 +20,7 @@ module Lab
       public_send(@outage.condition) { meet_event }
       recover
       await_pools if seconds
+      complaints[:sessions] = @clients.call.needless_cuts unless @outage.may_move_clients?
       self
     end
 

@@ -6,6 +6,10 @@ module Lab
   module PairEvents
     # Each removes its cause before it returns.
     module Failures
+      POOL = 'thread_pool_max_threads'
+      PEAK_SECONDS = 30
+      FREEZE_SECONDS = 10
+
       def writer_killed
         fail_members(:kill, writer)
       end
@@ -24,6 +28,21 @@ module Lab
 
       def all_lose_power
         fail_members(:cut, *setup.servers)
+      end
+
+      def peak_of_load
+        threads = ->(count) { setup.servers.each { |one| one.try('mariadb', '-e', "SET GLOBAL #{POOL} = #{count}") } }
+        threads.call(16)
+        OutsideClient.run('client', File::NULL, ca: setup.clients[:ca],
+                                                peak: [setup.clients[:proxy], subject.address, third.address]) do
+          sleep PEAK_SECONDS
+        end
+        threads.call('DEFAULT')
+      end
+
+      # As for snapshots
+      def short_freeze
+        Shell.in_parallel(setup.servers) { |machine| machine.drive.frozen { sleep FREEZE_SECONDS } }
       end
 
       def proxy_loses_writer

@@ -9,8 +9,8 @@ module Lab
   class ProductionSetup < OutageSetup
     BACKUP = { 'key' => 'the lab encrypts its backups with this', 'repository' => Settings::REPOSITORY,
                'binlogs' => true, 'replicas' => true, 'fenced' => true }.freeze
-    # With the default of release 0.5.0, the workload would fail every pair.
-    SETTINGS = { 'wsrep_slave_threads' => 1 }.freeze
+    # With the appliers of release 0.5.0, the workload would fail every pair.
+    SETTINGS = { 'wsrep_slave_threads' => 1, 'thread_handling' => 'pool-of-threads' }.freeze
     CLIENTS_PER_PROXY = 3
     READY_SECONDS = 300
     RUN_SECONDS = 30
@@ -35,7 +35,9 @@ module Lab
 
     def clients
       pools = proxy_names.product([*1..CLIENTS_PER_PROXY])
-      super.merge(ca: "#{authority}.pem", pools: pools.to_h { |pool| [pool.join('/'), Settings.address(pool.first)] })
+      sessions = proxy_names.map { |name| [name, Settings.address(name)] } + ['direct'].product(servers.map(&:address))
+      super.merge(ca: "#{authority}.pem", sessions: sessions,
+                  pools: pools.to_h { |pool| [pool.join('/'), Settings.address(pool.first)] })
     end
 
     def form(cluster)

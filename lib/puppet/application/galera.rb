@@ -66,7 +66,7 @@ class Puppet::Application::Galera < Puppet::Application::FaceBase # rubocop:disa
 
   def main
     words = arguments[0...-1]
-    answer_nagios(NagiosStatus.of(invoke(words))) if options[:nagios]
+    answer_nagios(NagiosStatus.within(options[:timeout]) { invoke(words) }) if options[:nagios]
     watch(words) if options[:watch]
     result = @is_default_action && words.any? ? invoke_without_action(words) : invoke(words)
     puts render(result, arguments)

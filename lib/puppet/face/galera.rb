@@ -91,6 +91,9 @@ Puppet::Face.define(:galera, '0.1.0') do
     option '--nagios' do
       summary 'Print one line, and exit by the worst severity: 0 OK, 1 warning, 2 critical, 3 unknown.'
     end
+    option '--timeout TIME' do
+      summary 'With --nagios: how long to wait for the orchestrator. Default: 6s.'
+    end
     option '--max-age TIME' do
       summary "Maximum age of a report without a watcher, such as 90m. Default: this node's runinterval + 10m."
     end

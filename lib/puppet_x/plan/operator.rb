@@ -48,10 +48,12 @@ module PuppetX
       URLS_FILE = '/etc/plan-orchestrator/urls'
       # With several addresses: how long an answer may take before another orchestrator is tried.
       ANSWER_SECONDS = 10
+      SOLE_ANSWER_SECONDS = 30
       BACKUP_SECONDS = 300
       ATTEMPTS = 5
       FAILURES = { 'unknown_cluster' => UnknownCluster, 'standby' => NotNow, 'overloaded' => NotNow }.freeze
-      private_constant :NOT_TAKEN, :UNKNOWN_CA, :ANSWER_SECONDS, :BACKUP_SECONDS, :ATTEMPTS, :FAILURES
+      private_constant :NOT_TAKEN, :UNKNOWN_CA, :ANSWER_SECONDS, :SOLE_ANSWER_SECONDS, :BACKUP_SECONDS, :ATTEMPTS,
+                       :FAILURES
 
       # +urls+: separated by commas. +reason+: the timeline keeps its first 500 bytes with each order.
       def self.at(urls, reason: nil)
@@ -187,12 +189,12 @@ module PuppetX
 
       # An input that got no answer may have been taken, so only a `repeatable` request is then sent to another address.
       def call(wait, repeatable: false, attempts: ATTEMPTS, &block)
-        limit = ANSWER_SECONDS + wait unless @urls.one?
+        limit = (@urls.one? ? SOLE_ANSWER_SECONDS : ANSWER_SECONDS) + wait
         response = Timeout.timeout(limit, NoAnswer, "#{active_url} did not answer") { block.call(@url) }
         response.is_a?(Net::HTTPSuccess) ? response : raise(problem(response))
       rescue NoAnswer, NotNow => e
         @url = nil
-        raise unless attempts > 1 && (e.is_a?(NotNow) || (repeatable && limit))
+        raise unless attempts > 1 && (e.is_a?(NotNow) || (repeatable && !@urls.one?))
 
         sleep 1 if e.is_a?(NotNow)
         call(wait, repeatable: repeatable, attempts: attempts - 1, &block)

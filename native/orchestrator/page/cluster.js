@@ -1,8 +1,8 @@
-// One cluster: what is wrong first, then what to do, then who is in it.
+// One cluster: what to do first, then what is wrong, then who is in it.
 
 import { backupRow, replicaRow } from './backups.js';
 import { byId, element, foreign, show } from './dom.js';
-import { cell, headline, isPlanned, members, notices, past, plannedWork, problems, sign, todo } from './parts.js';
+import { cell, firstStep, headline, isPlanned, members, notices, past, plannedWork, problems, sign, todo } from './parts.js';
 
 /** @typedef {import('./feed.js').Cluster} Cluster */
 /** @typedef {import('./feed.js').Member} Member */
@@ -28,6 +28,7 @@ export function showCluster(cluster) {
   const state = STATES.get(cluster.state ?? '') ?? cluster.state;
   show(byId('cluster-sum'), members(cluster), ...(state ? [', ', foreign(state)] : []));
   show(byId('plan'), foreign(cluster.plan));
+  show(byId('step'), ...firstStep(cluster));
   showSection('wrong', 'problems', problems(cluster));
   showSection('waiting', 'waits', todo(cluster));
   showSection('planned', 'planned-work', plannedWork(cluster));

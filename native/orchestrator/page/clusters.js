@@ -1,7 +1,7 @@
 // All clusters at a glance: those that need somebody first, with what is wrong and what to do.
 
 import { byId, element, foreign, show } from './dom.js';
-import { alarm, headline, isPlanned, members, notices, plannedWork, problems, todo, worstFirst } from './parts.js';
+import { alarm, firstStep, headline, isPlanned, members, notices, plannedWork, problems, todo, worstFirst } from './parts.js';
 
 /** @typedef {import('./feed.js').Cluster} Cluster */
 
@@ -37,6 +37,7 @@ function card(cluster) {
     element('div', { class: 'title' },
       element('h2', {}, element('a', { href: link(cluster.cluster) }, foreign(cluster.cluster))), ' ',
       ...headline(cluster), ' ', element('span', { class: 'quiet' }, members(cluster))),
+    ...firstStep(cluster),
     wrong.length > 0 ? element('ul', { class: 'plain', 'aria-label': 'What is wrong' }, ...wrong) : null,
     next.length > 0 ? element('ul', { class: 'plain', 'aria-label': 'What to do' }, ...next) : null,
     planned.length > 0 ? element('ul', { class: 'plain', 'aria-label': 'Planned work' }, ...planned) : null,

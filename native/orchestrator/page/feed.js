@@ -27,7 +27,8 @@ const RARELY = 15_000; // when nobody looks, since a held call takes one of the 
  * @typedef {{decision: string, member: string | null, by: string | null}} Decision
  * @typedef {{cluster: string, plan: string, revision: number, health: string, state: string | null, size: number | null,
  *            problems: Problem[], notices: Notice[], waits: Wait[], members: Member[], backups: Backup[], replicas?: Replica[],
- *            decisions: Decision[], paused?: boolean, accepted?: Notice[]}} Cluster
+ *            decisions: Decision[], paused?: boolean, accepted?: Notice[],
+ *            step?: {code: string, members: string[], text: string} | null}} Cluster
  * @typedef {{revision: number, now_ms: number, clusters: Cluster[]}} Overview
  * @typedef {{id: number, at_ms: number, member: string | null, text: string, topic?: string, value?: string, changes?: number,
  *            by?: string, input?: string, answers?: string[], person?: string, reason?: string, summary?: string}} Event

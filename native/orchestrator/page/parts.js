@@ -113,7 +113,7 @@ export function cell(label, ...content) {
 export function problems(cluster) {
   const causes = cluster.problems.filter((one) => !isPlanned(one.health) && !one.cause);
   const worst = causes.filter((one) => isCritical(one) || cluster.problems.some((other) => other.cause === one.code && isCritical(other)));
-  return [...entries(worst, cluster), ...noticeItems(cluster.notices.filter(isCritical)), ...entries(causes.filter((one) => !worst.includes(one)), cluster)];
+  return [...entries(worst, cluster), ...noticeItems(cluster.notices.filter(isCritical), cluster), ...entries(causes.filter((one) => !worst.includes(one)), cluster)];
 }
 
 /** @param {import('./feed.js').Check} entry */
@@ -137,7 +137,7 @@ function entries(list, cluster) {
     const [one] = same;
     return element('li', { 'data-key': JSON.stringify([one.member, one.text]), class: 'signed' },
       sign(isCritical(one) ? 'critical' : one.health), element('div', {}, ...subject(same), foreign(one.text), ...(one.detail ? ['; ', foreign(one.detail)] : []), ' ',
-        same.length > 1 ? null : past(one.since_ms, 'for'), label(one), nextStep(one.next), consequences(one, shown, cluster)));
+        same.length > 1 ? null : past(one.since_ms, 'for'), label(one), nextStep(ownAdvice(one, cluster)), consequences(one, shown, cluster)));
   });
 }
 
@@ -176,8 +176,8 @@ function label({ code, severity }) {
 function consequences(cause, list, cluster) {
   if (!cause.code || list.filter((one) => one.code === cause.code).pop() !== cause) return null;
   const items = [
-    ...cluster.problems.filter((one) => one.cause === cause.code)
-      .map((one) => element('li', {}, ...about(one.member), foreign([one.text, one.detail].filter(Boolean).join('; ')), label(one))),
+    ...equalOnes(cluster.problems.filter((one) => one.cause === cause.code))
+      .map(([, same]) => element('li', {}, ...subject(same), foreign([same[0].text, same[0].detail].filter(Boolean).join('; ')), label(same[0]))),
     ...cluster.waits.filter((one) => one.cause === cause.code).map((one) => element('li', {}, 'the cluster waits for ', foreign(one.for), label(one))),
   ];
   return items.length === 0 ? null : element('ul', { class: 'consequences quiet', 'aria-label': 'Consequences' }, ...items);
@@ -185,17 +185,39 @@ function consequences(cause, list, cluster) {
 
 /** @param {Cluster} cluster */
 export function notices(cluster) {
-  return noticeItems(cluster.notices.filter((one) => !isCritical(one)));
+  return noticeItems(cluster.notices.filter((one) => !isCritical(one)), cluster);
 }
 
-/** @param {import('./feed.js').Notice[]} list */
-function noticeItems(list) {
+/**
+ * @param {import('./feed.js').Notice[]} list
+ * @param {Cluster} cluster
+ */
+function noticeItems(list, cluster) {
   return equalOnes([...list].sort((a, b) => urgency(a.severity) - urgency(b.severity))).map(([key, same]) => {
     const [one] = same;
     const severity = SEVERITIES.find((name) => name === one.severity);
     return element('li', { 'data-key': key, class: severity ? 'signed' : '' }, severity ? sign(severity) : null,
-      element('div', {}, ...subject(same), foreign(one.text), label(one), nextStep(one.next)));
+      element('div', {}, ...subject(same), foreign(one.text), label(one), nextStep(ownAdvice(one, cluster))));
   });
+}
+
+/**
+ * The one thing to do now, if there is any.
+ * @param {Cluster} cluster
+ */
+export function firstStep({ step }) {
+  if (!step) return [];
+  const where = step.members.length > 0 ? [' (', foreign(step.members.join(', ')), ')'] : [];
+  return [element('p', { class: 'now' }, element('strong', {}, 'Now'), ...where, ': ', ...withCommands(step.text))];
+}
+
+/**
+ * Null if the first step has said it.
+ * @param {import('./feed.js').Check & {next: string | null}} entry
+ * @param {Cluster} cluster
+ */
+function ownAdvice({ code, next }, { step }) {
+  return step && step.code === code && step.text === next ? null : next;
 }
 
 /** @param {string | null} next */
@@ -218,7 +240,7 @@ export function about(member) {
 export function todo(cluster) {
   const waits = cluster.waits.filter((one) => !one.cause);
   return [...runs(cluster), ...waits.map((one) => element('li', { 'data-key': JSON.stringify([one.for, one.next]) },
-    one.next ? element('p', {}, ...withCommands(one.next)) : null,
+    one.next && ownAdvice(one, cluster) ? element('p', {}, ...withCommands(one.next)) : null,
     element('p', {}, 'Waiting for ', foreign(one.for), ' ', past(one.since_ms, 'for')),
     one.risk && one.risk !== 'none' ? element('p', {}, 'At risk: ', foreign(one.risk)) : null,
     consequences(one, waits, cluster)))];
@@ -229,7 +251,7 @@ export function todo(cluster) {
  * @param {Cluster} cluster
  */
 function runs(cluster) {
-  const explained = cluster.problems.filter((one) => one.cause).map((one) => one.member);
+  const explained = [...cluster.problems.filter((one) => one.cause).map((one) => one.member), ...cluster.step?.members ?? []];
   const due = cluster.members.filter((one) => one.run !== null && one.agent !== 'running' && !explained.includes(one.certname));
   return [...new Set(due.map((one) => one.run ?? ''))].map((reason) => {
     const those = due.filter((one) => one.run === reason), off = those.filter((one) => one.agent === 'disabled');

@@ -9,6 +9,7 @@
 #include "engine/code.h"
 #include "engine/program.h"
 #include "orchestrator/checks.h"
+#include "orchestrator/first_step.h"
 #include "orchestrator/service/service_state.h"
 #include "protocol/fields.h"
 #include "values/json.h"
@@ -78,6 +79,28 @@ bool same_field(std::string_view name, const boost::json::object& one, const boo
   return mine == nullptr || theirs == nullptr ? mine == theirs : *mine == *theirs;
 }
 
+// One machine may have several addresses, and containers may share a boot id.
+bool is_same_machine(const Sighting& one, const Sighting& other) {
+  return same_field("boot_id", one.seen, other.seen) && (one.address == other.address || same_field("invocation", one.seen, other.seen));
+}
+
+// A machine that reports again after another one has not been replaced by it. Returns whether anything is new.
+bool record_sighting(Conversation& member, Sighting next) {
+  auto& last = member.sighting;
+  if (last && !is_same_machine(*last, next)) {
+    std::swap(last, member.other_sighting);
+    next.has_rival = last && is_same_machine(*last, next) && next.heard <= last->heard + kWatcherSilence;
+    if (!next.has_rival) last.reset();
+  } else {
+    next.has_rival = last && last->has_rival && next.heard <= member.other_sighting->heard + kWatcherSilence;
+  }
+  const bool same = last && without_position(last->seen) == without_position(next.seen);
+  const bool is_new = !same || last->has_rival != next.has_rival || !same_field("gauges", last->seen, next.seen) || !same_field("work", last->seen, next.seen);
+  if (same) next.since = last->since;
+  last = std::move(next);
+  return is_new;
+}
+
 // How long a member has not been heard.
 class Hearing {
  public:
@@ -101,7 +124,12 @@ class Hearing {
   [[nodiscard]] boost::json::value since_ms() const { return sees_ ? boost::json::value(milliseconds(of_.sighting->since)) : last_ms(); }
 
   [[nodiscard]] boost::json::object about() const {
-    return {{"ever", ever()}, {"recent", recent_}, {"steady", steady_}, {"seen", sees_ ? boost::json::value(of_.sighting->seen) : nullptr}};
+    boost::json::object all{{"ever", ever()}, {"recent", recent_}, {"steady", steady_}, {"seen", sees_ ? boost::json::value(of_.sighting->seen) : nullptr}};
+    if (!sees_ || !of_.sighting->has_rival) return all;
+    const auto [first, second] = std::ranges::minmax(*of_.sighting, *of_.other_sighting, {}, &Sighting::address);
+    auto& machines = all["machines"].emplace_array();
+    for (const Sighting* one : {&first, &second}) machines.push_back({{"address", one->address}, {"seen", one->seen}});
+    return all;
   }
 
  private:
@@ -329,10 +357,7 @@ Result<Service::Watched> Service::watch(std::string_view peer, const values::Pro
   }
   now = state.advance(now);
   watched.key = found->first;
-  auto& sighting = found->second.sighting;
-  const bool same = sighting && without_position(sighting->seen) == without_position(seen);
-  if (!same || !same_field("gauges", sighting->seen, seen) || !same_field("work", sighting->seen, seen)) process->view.ages.clear();
-  sighting = Sighting{std::move(seen), now, same ? sighting->since : now};
+  if (record_sighting(found->second, {std::move(seen), now, now, std::string(address)})) process->view.ages.clear();
   state.watched = true;
   return watched;
 }
@@ -565,6 +590,8 @@ boost::json::value Service::overview(std::string_view title, Instant now, std::c
       {"paused", paused != nullptr && *paused == true},
       {"bootstrapped", bootstrapped != nullptr && *bootstrapped == true}};
   classify_entries(shown.as_object(), answer.as_object());
+  auto step = first_step(shown.as_object());
+  shown.as_object()["step"] = std::move(step);
   redact(shown);
   return shown;
 }

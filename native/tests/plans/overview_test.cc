@@ -246,8 +246,8 @@ TEST_F(Overview, AMemberThatWouldFailAWriteIsDegradedAndNotCalled) {
       {R"("full_disk": "/srv/binlog")", "db3 has a full disk at /srv/binlog", "free space"},
       {R"("rejects_queries": true, "settings": {"wsrep_reject_queries": "ALL"})", "db3 rejects queries", "wsrep_reject_queries = NONE"},
       {R"("connections_full": true)", "db3 refuses new clients", "raise max_connections"},
-      {R"("settings": {"wsrep_on": "OFF"})", "db3 runs with wsrep_on = OFF", "wsrep_on = ON"},
-      {R"("gauges": {"lag_seconds": 20, "recv_queue": 29})", "29 write sets and 20 s behind", "SHOW PROCESSLIST"}};
+      {R"("codes": ["replication_off"])", "db3 runs with wsrep_on = OFF", "wsrep_on = ON"},
+      {R"("codes": ["member_behind"], "gauges": {"lag_seconds": 20, "recv_queue": 29})", "29 write sets and 20 s behind", "SHOW PROCESSLIST"}};
   for (const auto& [fields, problem, next] : cases) {
     serves_with("db3", fields);
     EXPECT_EQ(health(), "degraded") << fields;
@@ -269,11 +269,11 @@ TEST_F(Overview, ADesyncIsAProblemOnlyWhenItLasts) {
   const auto desynced = [&](const std::string& fields) { serves_with("db3", fields, "Donor/Desynced"); };
   desynced(R"("gauges": {"desynced_seconds": 299, "lag_seconds": 59, "recv_queue": 900})");
   EXPECT_EQ(health(), "healthy");
-  desynced(R"("gauges": {"desynced_seconds": 61, "lag_seconds": 60, "recv_queue": 900})");
+  desynced(R"("codes": ["member_behind", "member_desynced"], "gauges": {"desynced_seconds": 61, "lag_seconds": 60, "recv_queue": 900})");
   EXPECT_THAT(advice("problems"), ElementsAre(HasSubstr("db3 is desynced by a read or backup lock; 900 write sets and 60 s behind")));
-  desynced(R"("gauges": {"desynced_seconds": 300}, "settings": {"wsrep_desync": "ON"})");
+  desynced(R"("codes": ["member_desynced"], "gauges": {"desynced_seconds": 300}, "settings": {"wsrep_desync": "ON"})");
   EXPECT_THAT(advice("problems"), ElementsAre(AllOf(HasSubstr("for 300 s, not behind"), HasSubstr("wsrep_desync = OFF"))));
-  desynced(R"("gauges": {"desynced_seconds": 7200})");
+  desynced(R"("codes": ["member_desynced"], "gauges": {"desynced_seconds": 7200})");
   sees("db2", R"({"server": "starting", "sql": "none"})");
   EXPECT_EQ(of("db3", "health"), "healthy");   // the donor of a long transfer
 }

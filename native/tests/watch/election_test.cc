@@ -286,6 +286,13 @@ TEST_F(Elections, TakeAReserveOrADoubtedMemberIfLoadBalancersReachNoOther) {
   EXPECT_EQ(writer_after(6s), "1");
 }
 
+TEST_F(Elections, KeepADesyncedMemberBeforeOneWhoseRowsAreInDoubt) {
+  members[1].fitness = Fitness::desynced;
+  members[2].fitness = Fitness::doubted;
+  members[0].in_component = false;
+  EXPECT_EQ(writer_after(1min), "1");
+}
+
 class ProxiedElections : public Elections {
  protected:
   ProxiedElections() { proxies = {.addresses = {"192.0.2.1", "192.0.2.2"}, .all_have_route = true}; }

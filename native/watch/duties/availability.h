@@ -24,6 +24,7 @@ struct Availability {
 
 // `seen`: the members of this node, each with nothing if it has no recent poll. Such a member stays available.
 [[nodiscard]] Availability availability(const std::vector<std::optional<Seen>>& seen, const AvailabilityRules& rules,
-                                        std::string_view drained = {}, bool disabled = false);
+                                        std::string_view drained = {}, bool disabled = false,
+                                        bool has_displaced = false);
 
 }  // namespace plan::watch

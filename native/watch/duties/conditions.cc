@@ -5,7 +5,7 @@
 namespace plan::watch {
 namespace {
 
-// Lag alone limits no duty: during a long schema change all members lag. plans/cluster/health.plan has the same limits.
+// Lag alone limits no duty: during a long schema change all members lag.
 constexpr std::int64_t kMaxLagSeconds = 20;
 constexpr std::int64_t kMaxDesyncedLagSeconds = 60;
 constexpr std::int64_t kMaxDesyncedSeconds = 300;
@@ -37,23 +37,28 @@ void detect_in_data(const Seen& seen, Conditions& found) {
   found.comparison_due = verdict_or("comparison_due", seen.history.replication_was_off);
 }
 
-void detect_in_primary(const Seen& seen, const AvailabilityRules& rules, Conditions& found) {
+void detect_in_primary(const Seen& seen, const Answer& answer, const Circumstances& circumstances, Conditions& found) {
+  const AvailabilityRules& rules = circumstances.rules;
   const std::int64_t lag = seen.replication.value_or(Replication{}).lag_seconds;
   const bool brief = seen.replication && seen.replication->desynced_seconds < kBriefDonorSeconds;
-  found.donor = seen.answer.local_state == "Donor/Desynced";
+  found.donor = answer.local_state == "Donor/Desynced";
   const bool withdraws = found.donor && !rules.when_donor && !seen.verdicts.contains("serves_alone");
   found.brief_donor = withdraws && brief;
-  found.long_donor = withdraws && !brief;
-  found.desynced_and_behind = found.donor && lag >= kMaxDesyncedLagSeconds;
+  found.long_donor = withdraws && !brief && !seen.locked_by_client;
+  found.locked_by_client = withdraws && !brief && seen.locked_by_client;
+  found.behind = lag >= (found.donor ? kMaxDesyncedLagSeconds : kMaxLagSeconds);
+  found.desynced_and_behind = found.donor && found.behind;
   found.stays_desynced =
       found.desynced_and_behind || (seen.replication && seen.replication->desynced_seconds >= kMaxDesyncedSeconds);
   found.disk_full_and_behind = found.disk_full && lag >= kMaxLagSeconds;
   // The writer receives no write sets, so it shows no lag when it is stuck.
   found.stalled = seen.writes_stalled;
-  found.stalled_here = found.stalled && (found.donor || found.disk_full);
-  found.rejects_queries = seen.answer.rejects_queries;
+  found.stalled_here = found.stalled && (found.disk_full || (found.donor && !seen.locked_by_client));
+  found.large_transaction = (found.stalled || found.behind) && seen.replication && seen.replication->applied_rows > 0;
+  found.slow_logins = seen.slow_logins;
+  found.rejects_queries = answer.rejects_queries;
   found.refuses_clients = seen.probed.client.verdict == Verdict::refused;
-  found.read_only = seen.answer.read_only.value_or(true);
+  found.read_only = answer.read_only.value_or(true);
   found.read_only_withdrawn = found.read_only && !rules.when_read_only;
 }
 
@@ -65,10 +70,12 @@ bool is_replication_off(const Answer& answer) {
 }
 
 Conditions detect(const Seen& seen, const Circumstances& circumstances) {
-  const Answer& answer = seen.answer;
+  const bool overloaded = seen.silence && (!seen.silence->hangs || circumstances.has_displaced);
+  const Answer& answer = overloaded ? seen.silence->last_answer : seen.answer;
   Conditions found{.disabled = circumstances.disabled,
                    .drained = circumstances.drained,
                    .reserve = circumstances.rules.reserve_writer,
+                   .overloaded = overloaded,
                    .full = answer.connections_full,
                    .stays_full = seen.history.stays_full,
                    .disk_full = seen.full_disk.has_value(),
@@ -84,7 +91,7 @@ Conditions detect(const Seen& seen, const Circumstances& circumstances) {
     found.replication_off = true;
   } else if (answer.cluster_status == "Primary" &&
              (answer.local_state == "Synced" || answer.local_state == "Donor/Desynced")) {
-    detect_in_primary(seen, circumstances.rules, found);
+    detect_in_primary(seen, answer, circumstances, found);
   } else {
     found.not_synced = true;
   }

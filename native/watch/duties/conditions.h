@@ -16,6 +16,7 @@ struct Circumstances {
   AvailabilityRules rules = {};
   bool disabled = false;
   bool drained = false;
+  bool has_displaced = false;  // it has just replaced a writer that still ran, whose fault may come with its clients
 };
 
 struct Conditions {
@@ -26,6 +27,8 @@ struct Conditions {
   bool denies_everybody = false;
   bool unchecked = false;  // it denies only the watcher, as far as that knows
   bool no_answer = false;
+  bool overloaded = false;  // the other conditions are those of its last answer
+  bool slow_logins = false;
   bool full = false;
   bool stays_full = false;
   bool rejects_queries = false;
@@ -35,13 +38,16 @@ struct Conditions {
 
   bool replication_off = false;
   bool not_synced = false;
-  bool donor = false;  // or desynced; the next two apply only if the rules withdraw donors
+  bool donor = false;  // or desynced; the next three apply only if the rules withdraw donors
   bool brief_donor = false;
   bool long_donor = false;
+  bool locked_by_client = false;
   bool stays_desynced = false;
   bool desynced_and_behind = false;
+  bool behind = false;
+  bool large_transaction = false;
   bool stalled = false;
-  bool stalled_here = false;  // the cause is on this member
+  bool stalled_here = false;  // the cause is on this member, and would not follow its clients
 
   bool disk_full = false;
   bool disk_full_and_behind = false;

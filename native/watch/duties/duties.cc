@@ -53,10 +53,11 @@ constexpr auto kDutyTable = std::to_array<DutyRow>({
   {&C::disabled,             "member_disabled",   W::leaving,  R::closed, D::yes,  D::yes,  kFault, kDisabled},
   {&C::denies_everybody,     "accounts_lost",     W::unfit,    R::closed, D::last, D::no,   kFault, kNoAccounts},
   {&C::replication_off,      "replication_off",   W::unfit,    R::closed, D::no,   D::no,   kFault, kNotSynced},
-  {&C::full,                 "connections_full",  W::busy,     R::keep,   D::yes,  D::yes,  kState, kFull},
+  {&C::full,                 "connections_full",  W::busy,     R::full,   D::yes,  D::yes,  kState, kFull},
   {&C::no_answer,            "member_down",       W::unfit,    R::closed, D::yes,  D::yes,  kState, kNoAnswer},
   {&C::not_synced,           "member_down",       W::unfit,    R::closed, D::yes,  D::yes,  kState, kNotSynced},
   {&C::long_donor,           "member_withdrawn",  W::desynced, R::keep,   D::yes,  D::yes,  kState, kDonor},
+  {&C::locked_by_client,     "member_withdrawn",  W::busy,     R::keep,   D::yes,  D::yes,  kState, kDonor},
   {&C::rejects_queries,      "queries_rejected",  W::unfit,    R::closed, D::yes,  D::yes,  kFault, kRejects},
   {&C::refuses_clients,      "clients_refused",   W::unfit,    R::closed, D::yes,  D::yes,  kFault, kRefuses},
   {&C::disk_full_and_behind, "member_behind",     W::unfit,    R::closed, D::yes,  D::yes,  kState, kBehind},
@@ -70,11 +71,15 @@ constexpr auto kDutyTable = std::to_array<DutyRow>({
   {&C::comparison_due,       "comparison_due",    W::doubted,  R::last,   D::last, D::last, kFault},
   {&C::disk_full,            "disk_full",         W::busy,     R::open,   D::last, D::last, kFault},
   {&C::disk_slow,            "disk_slow",         W::busy,     R::open,   D::last, D::last, kFault},
-  {&C::stays_full,           "connections_full",  W::busy,     R::keep,   D::last, D::last, kFault},
+  {&C::stays_full,           "connections_full",  W::busy,     R::full,   D::last, D::last, kFault},
   {&C::stays_desynced,       "member_desynced",   W::busy,     R::open,   D::yes,  D::yes,  kFault},
   {&C::read_only,            "read_only",         W::unfit,    R::open,   D::yes,  D::yes,  kFault},
   {&C::stalled_here,         "writes_stalled",    W::unfit,    R::open,   D::yes,  D::yes,  kState},
   {&C::stalled,              "writes_stalled",    W::fit,      R::open,   D::yes,  D::yes,  kState},
+  {&C::behind,               "member_behind",     W::fit,      R::open,   D::yes,  D::yes,  kState},
+  {&C::overloaded,           "member_overloaded", W::fit,      R::open,   D::yes,  D::yes,  kState},
+  {&C::slow_logins,          "member_overloaded", W::fit,      R::open,   D::yes,  D::yes,  kState},
+  {&C::large_transaction,    "large_transaction", W::fit,      R::open,   D::yes,  D::yes,  kState},
   {&C::donor,                "donor",             W::busy,     R::open,   D::yes,  D::yes,  kState},
   {&C::reserve,              "reserve_writer",    W::reserve,  R::open,   D::yes,  D::yes,  kState},
 });
@@ -119,6 +124,7 @@ Assessment assess(const Seen& seen, const Circumstances& circumstances) {
   }
   // Without a login, the watcher can neither take part in the election nor hand over.
   if (found.unchecked) all.writer = all.writer == Fitness::leaving ? Fitness::unfit : Fitness::unknown;
+  if (found.overloaded && all.writer != Fitness::unfit) all.writer = Fitness::overloaded;
   return all;
 }
 

@@ -20,12 +20,14 @@ enum class Fitness : std::uint8_t {
   reserve,   // the second choice; it hands over to a member that has been fit for a minute
   busy,      // the second choice; it stays the writer
   fit,
-  unknown,  // the watcher cannot check it
+  overloaded,  // it stays the writer, and takes no part in the election
+  unknown,     // the watcher cannot check it
 };
 
 // Whether it gets the clients of a proxy's read port, from worst to best
 enum class Readers : std::uint8_t {
   closed,
+  full,  // only those that it has, and the writer does not take the others
   keep,  // only those that it has
   last,  // new ones only if no other member can serve them
   open,

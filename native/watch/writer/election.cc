@@ -60,6 +60,7 @@ void Election::step_without_row(Fitness fitness) {
     hands_over_ = false;
     serving_since_.reset();
   }
+  if (fitness == Fitness::overloaded && role_ == Role::leaving) role_ = Role::writer;
   if (role_ != Role::writer || !(takes_clients(fitness) || hands_over_)) role_ = Role::other;
   row_.reset();
   vacant_since_.reset();
@@ -107,7 +108,8 @@ Offer Election::offer(const Input& input, Time now) const {
   // After the watcher has restarted or was frozen, the first check may be seconds away.
   const bool unchecked =
       input.checked < Checked::lately && (input.proxies.cut_off || now >= running_since_ + kUntilFirstCheck);
-  if (unchecked || input.fitness <= Fitness::desynced) return Offer::prompt;
+  if (unchecked || input.fitness < Fitness::desynced) return Offer::prompt;
+  if (input.fitness == Fitness::desynced) return Offer::to_sound;
   return input.fitness == Fitness::reserve || stands_in_ ? Offer::patient : Offer::none;
 }
 
@@ -119,8 +121,9 @@ bool Election::accepts_offer(const Input& input, Time now) const {
   if (row.offered == Offer::patient) {
     return is_ideal(input) && now >= serving_since_.value_or(now) + kProbation && loses_no_proxy();
   }
-  const bool is_better = input.fitness == Fitness::fit || input.fitness == Fitness::reserve ||
-                         (input.fitness == Fitness::doubted && !input.proxies.all_have_route);
+  const bool is_better =
+      input.fitness == Fitness::fit || input.fitness == Fitness::reserve ||
+      (input.fitness == Fitness::doubted && row.offered == Offer::prompt && !input.proxies.all_have_route);
   return is_better && now >= row_since_ + handicap(input.fitness) && loses_no_proxy();
 }
 
@@ -167,6 +170,7 @@ std::optional<WriterRow> Election::follow(const Input& input, Time now) {
   const auto delay = handicap(input.fitness) + (input.proxies.some_missing ? kProxyHandicap : Time::duration());
   if (vacant_since_) {
     displaces_ = false;
+    displaced_at_.reset();
     const bool first = row.version == 0 ? !has_known_writer_ : is_ideal(input);
     const bool preferred = row.successor.empty() ? first : row.successor == input.self.member;
     // A server that leaves does not change the row, but its health port stops confirming it.
@@ -179,6 +183,7 @@ std::optional<WriterRow> Election::follow(const Input& input, Time now) {
     if (now < row_since_ + kAnswerTime + delay) return std::nullopt;
     // A lock may have kept the writer from answering.
     displaces_ = input.proxies.any();
+    displaced_at_ = now;
     return is_confirmed(input) ? with_challenge(row, false) : claim;
   }
   if (!accepts_offer(input, now)) {

@@ -41,7 +41,8 @@ struct WriterIdentity {
 enum class Offer : std::uint8_t {
   none,
   prompt,
-  patient,  // clients are served well enough to wait for a successor that has proven stable
+  to_sound,  // prompt, but not to a member whose rows are in doubt
+  patient,   // clients are served well enough to wait for a successor that has proven stable
 };
 
 struct WriterRow {
@@ -84,6 +85,7 @@ class Election {
   static constexpr std::chrono::seconds kUntilFirstCheck{12};
   static constexpr std::chrono::seconds kMaxStepGap{5};  // after a longer one, the watcher may have missed checks
   static constexpr std::chrono::seconds kClaimTime{1};
+  static constexpr std::chrono::minutes kSettlingTime{10};
   static constexpr std::chrono::seconds kMinClosingTime{3};
   static constexpr std::chrono::seconds kUntilNextAttempt{10};     // after a handover that has timed out
   static constexpr std::chrono::milliseconds kProxyHandicap{500};  // short, since a dead proxy gives it to all members
@@ -118,6 +120,10 @@ class Election {
   [[nodiscard]] Role role() const { return role_; }
   // Also while it only waits for long work.
   [[nodiscard]] bool hands_over() const { return hands_over_; }
+  // Within kSettlingTime, it has become the writer in place of a member that Galera still had.
+  [[nodiscard]] bool has_displaced(Time now) const {
+    return role_ == Role::writer && displaced_at_ && now < *displaced_at_ + kSettlingTime;
+  }
   // The writer answers challenges, but not on its health port.
   [[nodiscard]] bool writer_is_unreachable() const { return challenges_ > 1; }
 
@@ -138,7 +144,7 @@ class Election {
   Role role_ = Role::other;
   std::optional<Time> last_step_;
   Time running_since_{}, role_since_{}, last_write_{}, next_attempt_{};
-  std::optional<Time> serving_since_, vacant_since_;
+  std::optional<Time> serving_since_, vacant_since_, displaced_at_;
   bool stands_in_ = false;  // its data was in doubt before it became the writer
   bool hands_over_ = false;
   bool has_known_writer_ = false;

@@ -15,7 +15,7 @@ constexpr std::chrono::milliseconds kMemberTimeout{500};
 constexpr std::chrono::seconds kUntilFailure{10};  // writes wait for seconds whenever a member fails
 constexpr std::chrono::seconds kExpiryPeriod{4};
 constexpr int kMaxWrites = 3;  // in one step; the first creates the table and then claims the row
-constexpr std::array kReaderStates{"/closed", "/keep", "/last/keep", "/open"};
+constexpr std::array kReaderStates{"/closed", "/full/keep", "/keep", "/last/keep", "/open"};
 
 std::optional<std::size_t> ask_writer(const std::string& url) {
   const auto count =
@@ -27,6 +27,11 @@ std::optional<std::size_t> ask_writer(const std::string& url) {
 // The member's state may be newer than its last step.
 Role current(std::optional<Role> role, Fitness fitness) {
   return role && fitness != Fitness::unfit ? *role : Role::other;
+}
+
+// It cannot read the row, so proxies must prefer any member that has claimed that since.
+bool is_unchecked_writer(Fitness fitness, std::optional<Role> role) {
+  return fitness >= Fitness::overloaded && role == Role::writer;
 }
 
 }  // namespace
@@ -67,6 +72,11 @@ bool Elector::is_active() const {
   return active_;
 }
 
+bool Elector::has_displaced() const {
+  const std::lock_guard lock(mutex_);
+  return has_displaced_;
+}
+
 void Elector::record_check(const std::string& peer, const std::optional<ProxyCheck>& proxy) {
   const std::lock_guard lock(mutex_);
   const auto now = Clock::now();
@@ -89,7 +99,7 @@ Election::Input Elector::checks() const {
 }
 
 std::string Elector::proxy_state(const Member& member) const {
-  if (member.fitness == Fitness::unknown) return "unknown";
+  if (is_unchecked_writer(member.fitness, role_) || member.fitness == Fitness::unknown) return "unknown";
   const std::string readers = kReaderStates.at(static_cast<std::size_t>(member.readers));
   const bool has_left = member.fitness == Fitness::leaving && role_ != Role::writer && role_ != Role::leaving;
   if (member.fitness == Fitness::unfit || has_left) return "unfit" + readers;
@@ -125,7 +135,7 @@ Availability Elector::answer_member(Fitness fitness) {
   activate();
   const Role role = current(role_, fitness);
   // Proxies keep a writer that cannot be checked by themselves, and a forced switchover must be able to move it.
-  const bool abstains = fitness == Fitness::unknown && checks().only_proxies;
+  const bool abstains = fitness >= Fitness::overloaded && checks().only_proxies;
   const bool holds = !abstains && (role == Role::claiming || role == Role::writer || role == Role::leaving);
   Availability answer{holds, holds ? "Confirmed." : "Not confirmed."};
   // A writer with wrong data gives way to any successor.
@@ -189,7 +199,7 @@ Status Elector::step(const Member& member, Election::Input input) {
   term_.prepare(member.seen ? member.seen->pid : 0, member.seen ? member.seen->answer.port : 0, input.proxies);
   // An unfit writer still closes its sessions when it has a successor.
   const bool has_sessions = term_.is_open() && member.seen && member.seen->answer.cluster_status == "Primary";
-  if (member.fitness == Fitness::unknown || (member.fitness == Fitness::unfit && !has_sessions)) {
+  if (member.fitness >= Fitness::overloaded || (member.fitness == Fitness::unfit && !has_sessions)) {
     election_.step_without_row(input.proxies.route_elsewhere ? Fitness::unfit : member.fitness);
     return Done{};
   }
@@ -220,6 +230,7 @@ void Elector::publish(const Status& outcome) {
     say(Level::info, was_writer ? "this member is no longer the writer" : "this member is the writer");
   }
   stepped_ = Clock::now();
+  has_displaced_ = election_.has_displaced(stepped_);
   writer_name_ = holder_;
   awaited_ = term_.awaited();
   writer_is_unreachable_ = election_.writer_is_unreachable();

@@ -51,6 +51,7 @@ class Elector {
   [[nodiscard]] Availability answer_load_balancer(const Member& member, const Availability& general) const;
   [[nodiscard]] Availability answer_name() const;
   [[nodiscard]] bool is_active() const;
+  [[nodiscard]] bool has_displaced() const;  // see Election
   [[nodiscard]] Availability answer_member(Fitness fitness);
   [[nodiscard]] WriterReport report(Fitness fitness) const;
 
@@ -83,6 +84,7 @@ class Elector {
   std::string writer_name_;
   std::vector<AwaitedSession> awaited_;
   std::optional<Role> role_;  // nothing before the first step
+  bool has_displaced_ = false;
   bool writer_is_unreachable_ = false;
   std::string error_;
   std::thread thread_;

@@ -19,7 +19,8 @@ constexpr std::chrono::seconds kLoadTime{5};  // that a dump gets for this table
 // With short lock timeouts, at most one abandoned write waits in a server whose commits are held up.
 constexpr const char* kOpen =
     "SET NAMES utf8mb4, SESSION wsrep_sync_wait = 0, wsrep_dirty_reads = 0, autocommit = 1, sql_mode = '',"
-    " lock_wait_timeout = 1, innodb_lock_wait_timeout = 1, max_statement_time = 0, sql_select_limit = 1000000;"
+    " lock_wait_timeout = 1, innodb_lock_wait_timeout = 1, max_statement_time = 0, sql_select_limit = 1000000,"
+    " thread_pool_priority = 'high';"
     " SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED, READ WRITE;"
     " SELECT @@wsrep_node_name, @@wsrep_node_address";
 // It fails while replication is switched off. A write that stayed local would get this member voted out.
@@ -42,6 +43,7 @@ constexpr const char* kLocalWrites =
 // it.
 constexpr const char* kForced = "2";
 constexpr const char* kPatient = "3";  // those before 0.6.0 read it as no offer
+constexpr const char* kToSound = "4";  // likewise before 0.7.0
 constexpr unsigned kNotReady = 1047;
 constexpr unsigned kNoPrivilege = 1142;
 constexpr unsigned kNoSuchTable = 1146;
@@ -60,12 +62,14 @@ std::string literal(std::string_view text) {
 }
 
 Offer offer_in(const std::string& column) {
+  if (column == kToSound) return Offer::to_sound;
   if (column == kPatient) return Offer::patient;
   return column == "1" ? Offer::prompt : Offer::none;
 }
 
 const char* column_offered(const WriterRow& row) {
   if (row.forced) return kForced;
+  if (row.offered == Offer::to_sound) return kToSound;
   if (row.offered == Offer::patient) return kPatient;
   return row.offered == Offer::prompt ? "1" : "0";
 }

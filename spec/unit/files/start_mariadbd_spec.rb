@@ -407,6 +407,15 @@ RSpec.describe 'start-mariadbd' do
     expect(Dir.children(path('elsewhere'))).to eq([])
   end
 
+  { 'echo 6' => false, 'echo 7' => true, 'exit 1' => true }.each do |answer, kept|
+    it "#{kept ? 'keeps' : 'removes'} the cache at position 7 if the search for its end gives `#{answer}`" do
+      File.write(path('galera.cache'), 'x')
+      program('fake-watch', answer)
+      expect(start(env: { 'GALERA_WATCH' => 'fake-watch' }).first).to start_with('mariadbd')
+      expect(File.exist?(path('galera.cache'))).to be kept
+    end
+  end
+
   it 'keeps the cache of data that has its position' do
     File.write(path('galera.cache'), 'x')
     start

@@ -92,6 +92,23 @@ module Lab
     await_status(/db1\S+ has crashed \d times/)
   end
 
+  Scenario.define 'stuck-members', 'members under a read lock or without replication are restarted and rebuilt' do
+    formed_cluster
+    self.class.spoilt = true
+    lock = 'SET GLOBAL read_only = ON; FLUSH TABLES WITH READ LOCK; DO SLEEP(900)'
+    member(2).run('systemd-run', '--collect', 'mariadb', '-e', lock)
+    await_report_of_watcher(member(2), 'Donor/Desynced')
+    as_root(member(1), 'CREATE TABLE shop.later (id SERIAL); INSERT shop.later VALUES (); INSERT shop.later VALUES ()')
+    as_root(member(3), 'SET GLOBAL wsrep_on = OFF')
+    Shell.wait_until('the lock to count as a fault', seconds: Scenario::REPAIR_SECONDS, every: 2) do
+      member(2).try('grep', '-rq', '"code":"member_desynced"', '/run/galera-watch').ok?
+    end
+    note planned('restart', 'db2', '--yes', '--timeout', '3m')
+    expect Status.whole?([member(1), member(2)], size: 3), 'db2 is not Synced'
+    expect_restart(member(3)) { planned('rebuild', 'db3', '--yes') }
+    expect kept_copies_of(member(3)).one?, 'the data of db3 was not kept'
+  end
+
   Scenario.define 'slow-member', 'a very slow disk holds all commits: the status names it, and its advice works' do
     formed_cluster
     self.class.spoilt = true

@@ -91,9 +91,9 @@ module PuppetX
         variables.fetch("galera::#{name}") { variables[name] }.dig(key, 'members')
       end
 
-      # For a backup, each member decides by its duties.
+      # For a backup, each member decides by its duties. A comparison needs only a Synced server.
       def unavailable?(row)
-        @task == 'backup' ? Cli::EarlierReleases.row(row)['unavailable'] : row['health'] != 'healthy'
+        %w[backup compare].include?(@task) ? Cli::EarlierReleases.row(row)['unavailable'] : row['health'] != 'healthy'
       end
 
       def reporting?(row)

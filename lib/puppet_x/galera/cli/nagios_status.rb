@@ -1,6 +1,8 @@
 # frozen_string_literal: true
 
+require 'timeout'
 require_relative '../../plan/table'
+require_relative '../system/duration'
 require_relative 'terminal_status'
 
 module PuppetX
@@ -13,6 +15,20 @@ module PuppetX
         # For entries without a severity, as a member and an orchestrator before 0.5.0 have them
         BY_HEALTH = { 'failed' => 'critical', 'down' => 'critical', 'blocked' => 'critical', 'degraded' => 'warning',
                       'unknown' => 'unknown' }.freeze
+
+        # With Puppet's start, less than the ten seconds that NRPE waits
+        SECONDS = 6
+
+        # Not a StandardError, which Puppet's HTTP client would turn into a failed request that is tried again
+        class Overdue < Exception; end # rubocop:disable Lint/InheritException
+
+        # The block returns the status.
+        def self.within(timeout, &status)
+          seconds = timeout ? Duration.seconds('--timeout', timeout) : SECONDS
+          of(Timeout.timeout(seconds, Overdue, &status))
+        rescue Overdue
+          new('unknown', "no answer within #{seconds} s")
+        end
 
         # +status+: of ClusterStatus. The line has the clusters that are in the worst state.
         def self.of(status)

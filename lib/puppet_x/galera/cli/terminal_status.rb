@@ -20,7 +20,7 @@ module PuppetX
 
         # The worst comes first. Entries with the same next step share it, and consequences stand below their cause.
         def entries
-          groups_with_results.flat_map { |group, results| cause_lines(group) + result_lines(results) }
+          step_lines + groups_with_results.flat_map { |group, results| cause_lines(group) + result_lines(results) }
         end
 
         # 'critical', 'warning' or nil
@@ -40,6 +40,12 @@ module PuppetX
         end
 
         private
+
+        # Only an orchestrator of 0.7.0 or later chooses one.
+        def step_lines
+          step = @cluster['step'] or return []
+          ["now#{" (#{step['members'].join(', ')})" if step['members'].any?}: #{step['text']}"]
+        end
 
         def groups_with_results
           consequences, causes = (problems + waits + notices).partition { |one| one['cause'] }
@@ -80,7 +86,8 @@ module PuppetX
 
         def cause_lines(group)
           group.group_by { |one| one.slice('risk', 'next').compact }.flat_map do |advice, same|
-            same.map { |one| line(one) } + advice.map { |name, text| "  #{name}: #{text}" }
+            rest = advice.reject { |_, text| @cluster['step']&.values_at('code', 'text') == [group[0]['code'], text] }
+            same.map { |one| line(one) } + rest.map { |name, text| "  #{name}: #{text}" }
           end
         end
 

@@ -19,7 +19,7 @@ module PuppetX
 
       # One of the `clusters` of ClusterStatus.
       def to_h
-        @overview.slice('cluster', 'health', 'state', 'size', 'paused', 'decisions', 'replicas', 'standbys')
+        @overview.slice('cluster', 'health', 'state', 'size', 'paused', 'decisions', 'replicas', 'standbys', 'step')
                  .merge('waits_for' => @overview['waits'].map { |wait| wait['text'] },
                         'doubts' => @overview['problems'].map { |problem| doubt(problem) },
                         **@overview.slice('problems', 'waits', 'notices', 'accepted')

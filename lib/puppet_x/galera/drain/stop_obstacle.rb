@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../member/peer_probe'
+require_relative '../member/watcher_report'
 require_relative '../system/reach'
 
 module PuppetX
@@ -51,11 +52,13 @@ module PuppetX
         end
       end
 
-      # An operator's wsrep_desync does not end by itself, and nothing is interrupted by a stop.
+      # An operator's wsrep_desync does not end by itself. Nor may a lock that the watcher takes for a fault.
       def transfer(state)
         case state
         when /\AJoin/ then "it is still catching up with the cluster (#{state})"
         when /\ADonor/
+          return if WatcherReport.new.codes.include?('member_desynced')
+
           'it is a donor, or is desynced for a backup' unless @server.execute(DESYNC).strip == '1'
         end
       end

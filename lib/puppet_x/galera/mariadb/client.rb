@@ -22,6 +22,9 @@ module PuppetX
       # blocked or expired.
       DENIED = /ERROR (1045|1130|1131|1251|1275|1524|1698|1820|1862|2059|4150|4151) /.freeze
       NO_PASSWORD = /ERROR (1045|1698) /.freeze
+      # The account mysql controls the server's answers, and some of them go into later statements. Without these
+      # options, the client would run shell commands in its input, and send any file that the server asks for.
+      SAFE = %w[--binary-mode --local-infile=0].freeze
       TIMEOUT = 3
       ROOT = { 'HOME' => '/root' }.freeze
       OWN_FILE = '/root/.my.cnf'
@@ -43,7 +46,7 @@ module PuppetX
       # The command line for short answers, one row a line.
       def self.command(socket, user: 'root')
         ['mariadb', *connection(socket, user: user), "--connect-timeout=#{TIMEOUT}", '--default-character-set=utf8mb4',
-         '--batch', '--skip-column-names']
+         *SAFE, '--batch', '--skip-column-names']
       end
 
       def self.denied?(result)

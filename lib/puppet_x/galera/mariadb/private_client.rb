@@ -27,7 +27,7 @@ module PuppetX
         # What the server answers, a row a line, with columns and special characters as --batch writes them. Our own
         # statements mean the same whatever mode the server has.
         def query(sql)
-          result = Command.run(*command('mariadb', '--batch', '--skip-column-names',
+          result = Command.run(*command('mariadb', *Client::SAFE, '--batch', '--skip-column-names',
                                         "--init-command=#{Client::SESSION}", "--execute=#{sql}"),
                                timeout: @timeout, env: environment)
           raise Puppet::Error, "MariaDB: #{result.complaint}" unless result.ok?

@@ -14,6 +14,7 @@ module PuppetX
       PLACE = /^ *# each member\n(.*?)^ *# end\n/m.freeze
       SERVER = /^  server (\S+) \[?([\h.:]+)\]?:\d+$/.freeze
       KNOWN_WRITER = /^ *# known writer: (.*\n)/.freeze
+      FOREIGN_BIND = /^  bind \[?([\h.:]+)\]?:\d+ transparent$/.freeze
       SECONDS = 20
       MAX_AGE = 3600
       # HAProxy's check of the file fails with this message, and so does only this resource.
@@ -26,6 +27,7 @@ module PuppetX
       end
 
       def fill(template)
+        template.scan(FOREIGN_BIND).flatten.uniq.each { |address| check_bind(address.to_s) }
         members = servers.sort.each_with_index.map do |(name, address), index|
           { '{id}' => "member#{index + 1}", '{name}' => name,
             '{address}' => Addrinfo.tcp(address, @source['member_port']).inspect_sockaddr }
@@ -36,6 +38,17 @@ module PuppetX
       end
 
       private
+
+      # HAProxy starts on any address, because keepalived may bring it later.
+      def check_bind(address)
+        wanted = Addrinfo.ip(address).ip_address
+        return if Socket.ip_address_list.any? { |own| own.ip_address == wanted }
+
+        Puppet.notice("Galera::Haproxy[#{@source['cluster']}]: this host does not have the address #{address}, so no " \
+                      'client can connect there; correct it, unless keepalived moves it between the proxies')
+      rescue SocketError => e
+        warn_of("cannot listen on #{address}: #{e.message}")
+      end
 
       # Only a proxy that cannot ask the watchers gets it, since each change of the file causes a reload.
       def with_known_writer(template)

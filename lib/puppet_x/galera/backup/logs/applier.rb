@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../../mariadb/sql'
 require_relative '../../system/activity'
 require_relative '../error'
 require_relative 'relay_log'
@@ -50,7 +51,7 @@ module PuppetX
             @history = history
             @pid = pid
             @session = session
-            @gtid_position = session.query('SELECT QUOTE(@@gtid_slave_pos)').join
+            @gtid_position = session.query('SELECT @@gtid_slave_pos').join
             filters = session.query(FILTERS).map(&:join)
             if !filters.include?('REPLICATE_REWRITE_DB') && server.configured('replicate_rewrite_db')
               raise Error.new('replicate_rewrite_db would send rows to another schema, and MariaDB before 10.11 ' \
@@ -95,7 +96,7 @@ module PuppetX
           end
 
           def finish
-            @session.query("SET GLOBAL gtid_slave_pos = #{@gtid_position}")
+            @session.query("SET GLOBAL gtid_slave_pos = #{Sql.text(@gtid_position)}")
           end
 
           private

@@ -18,7 +18,7 @@ module PuppetX
           SETTINGS = [Session::SETTINGS,
                       "SET SESSION sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES,NO_ENGINE_SUBSTITUTION', " \
                       'sql_quote_show_create = 1, net_write_timeout = 86400'].freeze
-          OPTIONS = ['--binary-mode', '--comments', '--quick', '--skip-reconnect', '--max-allowed-packet=1G',
+          OPTIONS = ['--comments', '--quick', '--skip-reconnect', '--max-allowed-packet=1G',
                      "--init-command=#{Client::SESSION}"].freeze
           ESCAPES = { '\n' => "\n", '\t' => "\t", '\0' => "\0", '\\\\' => '\\' }.freeze
 

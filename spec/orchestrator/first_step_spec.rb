@@ -1,0 +1,45 @@
+# frozen_string_literal: true
+
+require 'puppet'
+require_relative '../support/status_cases'
+require_relative '../../lib/puppet_x/galera/cli/cluster_status'
+
+RSpec.describe 'The status on a terminal' do
+  before(:all) { @daemon = ReusableDaemon.new }
+  after(:all) { @daemon.stop }
+
+  let!(:cluster) { StagedCluster.new(@daemon).tap { |one| one.replay('healthy') } }
+
+  def text
+    status = PuppetX::Galera::ClusterStatus
+    status.table(status.of_overviews([cluster.members.overview]), terminal: true)
+  end
+
+  StatusCases::CASES.each do |name, (cause, step, reports)|
+    it "has one cause and one step: #{name}" do
+      cluster.instance_exec(&reports)
+      shown = text
+      expect(shown.lines[1]).to match(/\A  now( \(.*\))?: #{step}/), shown
+      expect(shown.scan(/^  \[(?:critical|warning): (\w+)/).flatten - [cause]).to eq([]), shown
+      expect(shown).to include(": #{cause}]")
+      expect(shown.lines.grep(/next:/).grep_v(/nothing to do/)).to eq([]), shown
+    end
+  end
+
+  it 'has no step for a healthy cluster, and calls a busy one degraded' do
+    expect(text).not_to include('now')
+    cluster.replay('member_overloaded', on: StagedCluster::ALL)
+    expect(cluster.members.overview).to include('health' => 'degraded', 'members' => all(include('run' => nil)))
+  end
+
+  it 'names a copy of a member and keeps to the original, but takes no reboot for a copy' do
+    copy = -> { cluster.see(2, boot_id: 'copy', server: 'failed', sql: 'none', cluster_size: nil) }
+    original = -> { cluster.see(2, boot_id: 'original') }
+    [original, copy].each(&:call)
+    expect(text).not_to include('two machines')
+    [original, copy, copy, original].each do |machine|
+      machine.call
+      expect(cluster.entries).to match([include('text' => /two machines: \S+ and \S+/)])
+    end
+  end
+end
