@@ -139,8 +139,9 @@ RSpec.describe 'The clients of two proxies' do
       expect(codes).to eq(%w[member_overloaded])
     end
 
-    # A sleeping session notices that its client has gone, so the first writer could take over again.
     it 'leave a writer that answers nobody, but not the next one on which they do the same' do
+      writer.watch # it forgets that it has replaced another writer in an earlier example
+      writer.await { |now| now['writer'] == 'writer' && now['client'] == 'served' }
       expect(at_once(12, 'SELECT SLEEP(50)').map(&:value)).to all(be_nil)
       successor = writer_behind(*addresses, among: others)
       until_later = "DO SLEEP(GREATEST(0, #{Time.now.to_i + 38} - UNIX_TIMESTAMP()))"
@@ -162,6 +163,7 @@ RSpec.describe 'The clients of two proxies' do
     proxies.each(&:reload)
     expect(ask(pooled, name_query)).to eq(writer.name)
     writer.frozen { expect(ask(pooled, name_query)).to be_nil }
+    writer.await { |now| now['writer'] == 'candidate' }
   end
 
   it 'get a successor that both proxies reach' do

@@ -73,8 +73,10 @@ module Provocations
       clients = Array.new(30) { db3.session('DO SLEEP(5);' * 3, '--user=app', '--protocol=tcp', "-h#{db3.address}") }
       record('member_overloaded') { |now| now['codes'].include?('member_overloaded') && now['sql'] == 'silent' }
       clients.each { |client| Process.kill('KILL', client.pid) && client.close }
-      db3.stop('TERM')
+      db3.stop('KILL') # MariaDB 11.8 did not finish a shutdown with so few threads
       db3.start
+      db3.watch
+      db3.await { |now| !now['crashes'] }
     },
     'large_transaction' => lambda {
       db1.sql('USE shop; CREATE TABLE heap (n INT); INSERT heap SELECT * FROM seq_1_to_14000')

@@ -23,6 +23,7 @@ module StatusCases
     'a busy thread pool' => ['member_overloaded', 'wait for the peak', -> { replay('member_overloaded', on: ALL) }],
     'a read lock' => ['member_desynced', 'unless a backup', -> { replay('member_desynced', on: 2) }],
     'slow storage on all' => ['disk_slow', 'check the storage that the members', -> { replay('disk_slow', on: ALL) }],
+    'none replicates' => ['replication_off', "run 'puppet galera stop", -> { replay('replication_off', on: ALL) }],
     'all hang' => ['cluster_down', 'all servers run and answer nobody', -> { replay('member_hangs', on: ALL) }]
   }.freeze
 end

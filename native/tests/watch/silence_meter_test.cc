@@ -20,8 +20,8 @@ class SilentServer : public testing::Test {
         1, answer, [this](int) { return serves_; }, now_);
   }
 
-  Assessment after(int seconds, const Circumstances& circumstances = {}) {
-    for (int i = 0; i < seconds; ++i) poll({.sql = Sql::silent});
+  Assessment after(int polls, const Circumstances& circumstances = {}) {
+    for (int i = 0; i < polls; ++i) poll({.sql = Sql::silent});
     return assess(seen_, circumstances);
   }
 
