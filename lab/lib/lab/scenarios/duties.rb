@@ -101,7 +101,7 @@ module Lab
     as_root(member(1), 'CREATE TABLE shop.later (id SERIAL); INSERT shop.later VALUES (); INSERT shop.later VALUES ()')
     as_root(member(3), 'SET GLOBAL wsrep_on = OFF')
     Shell.wait_until('the lock to count as a fault', seconds: Scenario::REPAIR_SECONDS, every: 2) do
-      member(2).try('grep', '-rq', '"code":"member_desynced"', '/run/galera-watch').ok?
+      member(2).try('grep', '-rq', 'member_desynced', '/run/galera-watch').ok?
     end
     note planned('restart', 'db2', '--yes', '--timeout', '3m')
     expect Status.whole?([member(1), member(2)], size: 3), 'db2 is not Synced'

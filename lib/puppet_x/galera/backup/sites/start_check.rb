@@ -15,7 +15,7 @@ module PuppetX
     module Backup
       module Sites
         # Applies the Fence before a start of the database. Without the repository a member may join the others, which
-        # have passed the fence, but may not start the cluster. It may restore its last component only with a Witness.
+        # have passed the fence, but may start or restore the cluster only with a Witness.
         class StartCheck
           FIRST_SECONDS = 10
           RETRY_SECONDS = 5
@@ -69,17 +69,18 @@ module PuppetX
             fence = Guard.new(config, @marks).fence
             fence.disarm unless config.fenced?
             error = failure(fence, @deadlines[config.repository] ||= Deadline.new, seconds) if fence.applies?
-            !error || File.exist?(@override) || joins_unchecked?(config, fence, error)
+            !error || File.exist?(@override) || starts_unchecked?(config, fence, error)
           end
 
           # A failed start returns the grant.
-          def joins_unchecked?(config, fence, error)
+          def starts_unchecked?(config, fence, error)
             granted = MemberState.new.token
+            @unchecked = fence.may_join_unchecked? && relies_on_others?(config, error, joins: !granted)
+            return true if @unchecked
             raise obstacle(fence, error) if granted && now >= @grant_ends
 
-            @unchecked = fence.may_join_unchecked? && !granted && relies_on_others?(config, error)
-            report_wait(obstacle(fence, error)) unless @unchecked
-            @unchecked
+            report_wait(obstacle(fence, error))
+            false
           end
 
           def now
@@ -97,10 +98,10 @@ module PuppetX
           end
 
           # A member is a witness before its server runs, so the order of the two questions matters.
-          def relies_on_others?(config, error)
+          def relies_on_others?(config, error, joins:)
             list = Server.new(config.service).configured('wsrep_cluster_address').to_s
             addresses = list.delete_prefix('gcomm://').split(',')
-            other_runs = Reach.any?(addresses, PeerProbe::PORT)
+            other_runs = joins && Reach.any?(addresses, PeerProbe::PORT)
             if @witness.any?(addresses)
               Puppet.warning("the server starts, because another member has found no promotion: #{error.text}")
               return true
