@@ -69,6 +69,7 @@ module CheckCases
   }.freeze
 
   CLIENTS = {
+    'large_transaction' => -> { replay('large_transaction').then { replay('healthy', on: [1, 2]) } },
     'no_watcher' => -> { see(ALL, client: nil) },
     'proxy_without_writer' => -> { see_proxies({ a: 'no_writer' }) },
     'all_proxies_silent' => -> { see_proxies({ a: 'silent' }) },

@@ -40,6 +40,7 @@ class StagedCluster
   # What real watchers have sent with this fault. +on+ gives one member's report to others.
   def replay(code, series: '10.11', on: nil)
     RecordedReports.read(series, code).each do |report|
+      report[:seen].delete(:boot_id) # another one than the fake's would be a second machine
       see(on || report[:member][/\d/].to_i, **report.slice(:details, :gauges, :work), **report[:seen])
     end
   end

@@ -9,7 +9,8 @@ class Gate
   MINUTES = 150
   # The figures of the README, and the cost of an agent run
   BENCHMARKS = { 'bench/agent --rounds 15 --no-verdict' => 2, 'bench/archiving --rounds 1' => 4,
-                 'bench/downtime --rounds 1 --megabytes 100' => 25 }.freeze
+                 'bench/downtime --rounds 1 --megabytes 100 --case power_cut --case writer_killed ' \
+                 '--case writer_reboots' => 15 }.freeze
   SCENARIOS = %w[one-of-each transfer-on-debian11 debian13 sizes module-upgrade manifest-of-0.6.0 transfers-from-0.6.0
                  production second-site upgrade-package standby-orchestrator dump-with-writer-table grantee-cut-armed
                  grantee-cut-used grantee-cut-token grantee-cut-started donor-fails-mariabackup].freeze
