@@ -34,7 +34,7 @@ module PuppetX
           end
 
           def any?(addresses)
-            port = File.exist?(@unit) && File.binread(@unit)[/--health-port (\d+)/, 1]
+            port = File.binread(@unit)[/--health-port (\d+)/, 1] if File.exist?(@unit)
             return false unless port
 
             addresses.map { |address| Thread.new { confirms?(address.delete('[]'), port.to_i) } }.map(&:value).any?
