@@ -4,6 +4,7 @@ require 'fileutils'
 require_relative '../../mariadb/server'
 require_relative '../../member/member_state'
 require_relative '../../member/peer_probe'
+require_relative '../../system/command'
 require_relative '../../system/detached'
 require_relative '../config'
 require_relative '../logs/report'
@@ -44,7 +45,7 @@ module PuppetX
           # Returns when the server may start, and raises if it may not.
           def call
             seconds = FIRST_SECONDS
-            @grant_ends = now + (File.exist?(MemberState::FENCE_UNCHECKED) ? GRANT_SECONDS : 0)
+            @grant_ends = Command.monotonic + (File.exist?(MemberState::FENCE_UNCHECKED) ? GRANT_SECONDS : 0)
             write_flag(MemberState::FENCE_UNCHECKED) # first, because the check may hang
             until new_override? || passed?(Config.load(@name), seconds)
               Kernel.sleep(RETRY_SECONDS)
@@ -77,14 +78,10 @@ module PuppetX
             granted = MemberState.new.token
             @unchecked = fence.may_join_unchecked? && relies_on_others?(config, error, joins: !granted)
             return true if @unchecked
-            raise obstacle(fence, error) if granted && now >= @grant_ends
+            raise obstacle(fence, error) if granted && Command.monotonic >= @grant_ends
 
             report_wait(obstacle(fence, error))
             false
-          end
-
-          def now
-            Process.clock_gettime(Process::CLOCK_MONOTONIC)
           end
 
           def failure(fence, deadline, seconds)
