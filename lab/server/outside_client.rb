@@ -11,6 +11,7 @@
 #   peak       addresses, to each of which 40 clients send slow statements
 #   ca         the file with which all clients verify the server
 
+require 'benchmark'
 require 'json'
 require 'mysql2'
 require 'net/http'
@@ -70,10 +71,12 @@ rescue Mysql2::Error => e
 end
 
 # SLEEP and a small thread pool stand in for busy processors.
-def burden(address)
-  client = connect(address)
-  loop { client.query('DO SLEEP(2 + RAND())') }
+def burden(address, kept)
+  seconds = rand(2.0..3.0)
+  { queued: Benchmark.realtime { (kept[:client] ||= connect(address)).query("DO SLEEP(#{seconds})") } - seconds }
 rescue Mysql2::Error => e
+  kept.delete(:client)&.close
+  sleep 1
   { error: e.message }
 end
 
@@ -99,6 +102,9 @@ SETTINGS['sessions']&.each do |name, address|
   kept = {}
   repeat { read_state(address, kept).merge(session: name) }
 end
-SETTINGS['peak']&.cycle(40) { |address| repeat { burden(address) } }
+SETTINGS['peak']&.cycle(40) do |address|
+  kept = {}
+  repeat(0..0) { burden(address, kept) }
+end
 $stdin.read
 exit!(0) # a thread may wait for a frozen server

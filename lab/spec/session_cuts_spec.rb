@@ -9,7 +9,13 @@ RSpec.describe Lab::SessionCuts do
     direct = letters.chars.each_with_index.reject { |letter, _| letter == '.' }.map do |letter, at|
       { 'session' => 'direct', 'member' => 'db1', 'at' => at, 'view' => letter, 'fit' => letter != 'e' }
     end
-    described_class.new([*direct, { 'session' => 'proxy1', 'member' => 'db1', 'at' => 3, 'error' => 'x' }]).complaints
+    proxied = [{ 'at' => 2, 'fit' => true }, { 'at' => 3, 'error' => 'x' }]
+    described_class.new(direct + proxied.map { |one| one.merge('session' => 'proxy1', 'member' => 'db1') }).complaints
+  end
+
+  it 'fails if its clients never connect' do
+    refused = %w[direct proxy1].map { |name| { 'session' => name, 'at' => 0, 'error' => 'x' } }
+    expect(described_class.new(refused).complaints).to match([/no direct client/, /no proxied client/])
   end
 
   it 'reports a cut while the member answers, answers late, or loses another member' do

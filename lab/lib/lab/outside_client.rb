@@ -2,6 +2,7 @@
 
 require 'json'
 require 'rbconfig'
+require 'tempfile'
 require_relative 'session_cuts'
 
 module Lab
@@ -13,6 +14,8 @@ module Lab
     POOL_SECONDS = 45
     # Direct writes that are further apart had an outage between them.
     DIRECT_GAP = 5
+    # A server is overloaded if a statement waits so long for a thread.
+    QUEUED_SECONDS = 2
     # The values of health for which `puppet galera status` exits with 0.
     GOOD = %w[healthy maintenance].freeze
     SETUP = <<~SQL
@@ -36,6 +39,15 @@ module Lab
         run('client', log, **setup.clients) { yield seen }
       end
       seen.call
+    end
+
+    # Overloads the servers at these addresses until the block ends.
+    def self.peak(addresses, **settings, &block)
+      Tempfile.create('peak') do |log|
+        run('client', log.path, peak: addresses, **settings, &block)
+        queued = log.each_line.any? { |line| JSON.parse(line).fetch('queued', 0) > QUEUED_SECONDS }
+        raise Error, 'the peak of load made no statement wait for a thread' unless queued
+      end
     end
 
     def self.run(host, log, **settings, &block)

@@ -6,7 +6,6 @@ module Lab
   module PairEvents
     # Each removes its cause before it returns.
     module Failures
-      POOL = 'thread_pool_max_threads'
       PEAK_SECONDS = 30
       FREEZE_SECONDS = 10
 
@@ -31,13 +30,10 @@ module Lab
       end
 
       def peak_of_load
-        threads = ->(count) { setup.servers.each { |one| one.try('mariadb', '-e', "SET GLOBAL #{POOL} = #{count}") } }
-        threads.call(16)
-        OutsideClient.run('client', File::NULL, ca: setup.clients[:ca],
-                                                peak: [setup.clients[:proxy], subject.address, third.address]) do
-          sleep PEAK_SECONDS
-        end
-        threads.call('DEFAULT')
+        limit_threads(16)
+        targets = [setup.clients[:proxy], subject.address, third.address]
+        OutsideClient.peak(targets, ca: setup.clients[:ca]) { sleep PEAK_SECONDS }
+        limit_threads('DEFAULT')
       end
 
       # As for snapshots
@@ -47,6 +43,14 @@ module Lab
 
       def proxy_loses_writer
         Network.sever(setup.proxy_names.last, writer.name) { sleep Outage::HINDERED }
+      end
+
+      private
+
+      # The condition may have stopped the subject's server.
+      def limit_threads(count)
+        command = ['mariadb', '-e', "SET GLOBAL thread_pool_max_threads = #{count}"]
+        setup.servers.each { |one| one == subject ? one.try(*command) : one.run(*command) }
       end
     end
 

@@ -14,12 +14,17 @@ module Lab
     end
 
     def complaints
+      idle = { 'direct' => @direct, 'proxied' => @proxied }.reject { |_, events| events.any? { |event| event['fit'] } }
+      idle.keys.map { |kind| "no #{kind} client ever had a session" } + needless_cuts
+    end
+
+    private
+
+    def needless_cuts
       @proxied.select { |event| event['error'] && event['member'] && stayed_fit?(event) }.map do |event|
         "#{event['session']} lost its session on #{event['member']} at #{event['time']}, and a direct client did not"
       end
     end
-
-    private
 
     def stayed_fit?(cut)
       own = @direct.select { |event| event['member'] == cut['member'] }
