@@ -111,7 +111,7 @@
 #   its S3 and SFTP backends, and those for the network. They apply to backups, archiving and restores.
 define galera::backup (
   Galera::Cluster_title                                                          $cluster              = galera::site('cluster'),
-  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $key                  = galera::site('key'),
+  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $key                  = galera::site_secret('key', $cluster),
   Enum['present', 'absent']                                                      $ensure               = 'present',
   String                                                                         $on_calendar          = '02:00',
   String                                                                         $repository           = galera::site('repository', '/var/backups/galera'),
@@ -136,17 +136,17 @@ define galera::backup (
   Optional[Galera::Service_name]                                                 $service_name         = undef,
   Optional[String]                                                               $s3_endpoint          = galera::site('s3_endpoint'),
   Optional[Pattern[/\A[\w-]+\z/]]                                                $s3_region            = galera::site('s3_region'),
-  Optional[Variant[String[1], Sensitive[String], Sensitive[Deferred], Deferred]] $s3_access_key_id     = galera::site('s3_access_key_id'),
-  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $s3_secret_access_key = galera::site('s3_secret_access_key'),
-  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $s3_session_token     = galera::site('s3_session_token'),
-  Optional[Variant[String[1], Sensitive[String], Sensitive[Deferred], Deferred]] $s3_proxy             = galera::site('s3_proxy'),
+  Optional[Variant[String[1], Sensitive[String], Sensitive[Deferred], Deferred]] $s3_access_key_id     = galera::site_secret('s3_access_key_id', $cluster, $repository),
+  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $s3_secret_access_key = galera::site_secret('s3_secret_access_key', $cluster, $repository),
+  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $s3_session_token     = galera::site_secret('s3_session_token', $cluster, $repository),
+  Optional[Variant[String[1], Sensitive[String], Sensitive[Deferred], Deferred]] $s3_proxy             = galera::site_secret('s3_proxy', $cluster, $repository),
   Variant[String, Array[String]]                                                 $sftp_host_keys       = galera::site('sftp_host_keys', []),
-  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $sftp_private_key     = galera::site('sftp_private_key'),
-  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $sftp_password        = galera::site('sftp_password'),
+  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $sftp_private_key     = galera::site_secret('sftp_private_key', $cluster, $repository),
+  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $sftp_password        = galera::site_secret('sftp_password', $cluster, $repository),
   Hash[
     Pattern[/\A[a-z][a-z0-9-]*\z/],
     Variant[String, Numeric, Boolean, Sensitive[String], Sensitive[Deferred], Deferred]
-  ]                                                                              $rclone_options       = galera::site('rclone_options', {}),
+  ]                                                                              $rclone_options       = galera::site_secret('rclone_options', $cluster),
 ) {
   include galera
 

@@ -88,8 +88,7 @@ define galera::haproxy (
       force  => true,
     }
   } else {
-    $is_named = galera::site('proxies', []).any |$one| { $one == $proxy or ($one =~ /\A\/(.*)\/\z/ and $proxy =~ "\\A(${1})\\z") }
-    if galera::site('cluster', '') == $cluster and !$is_named {
+    if galera::site('cluster', '') == $cluster and galera::site_peers('proxies', $proxy).empty {
       fail("Galera::Haproxy[${title}]: add ${proxy} to 'proxies' of galera::site, which gives it access to the cluster")
     }
 
@@ -173,7 +172,8 @@ define galera::haproxy (
           ExecReload=-${helper} save
           ExecReload=/bin/kill -USR2 \$MAINPID
           ExecStop=-${helper} save
-          | UNIT
+          ${epp('galera/restrictions.epp')}
+          |- UNIT
         require => File[$config];
       $config:
         content      => Deferred('galera::haproxy_config', [$template, $source]),
@@ -201,6 +201,11 @@ define galera::haproxy (
       path        => ['/usr/bin', '/bin'],
       refreshonly => true,
       subscribe   => File[$config, $script],
+    }
+    -> exec { "retire the proxy that ${service} replaces":
+      command => "${helper} retire",
+      onlyif  => "test -x ${helper} && ${helper} former",
+      path    => ['/usr/bin', '/bin'],
     }
     -> service { "${service}.service":
       ensure    => running,

@@ -40,8 +40,8 @@ define galera::haproxy_ports (
     if $galera::replica::health_port in $ports and !$galera::replica::health_address {
       fail("Galera::Haproxy[${title}]: this node is a replica, which needs port ${galera::replica::health_port}; choose another")
     }
-    if 3306 in $ports and !$galera::replica::override_options.values.any |$settings| { /\A(port|bind.address)\z/ in $settings } {
-      fail("Galera::Haproxy[${title}]: this node is a replica, which needs port 3306 unless override_options has its port; choose another")
+    if 3306 in $ports and !$galera::replica::options.values.any |$settings| { /\A(port|bind.address)\z/ in $settings } {
+      warning("Galera::Haproxy[${title}]: this node is a replica, which needs port 3306 unless an option file gives it another")
     }
   }
 }

@@ -73,6 +73,8 @@
 # @param client_tls
 #   The certificate for database clients: the paths `certificate` and `key`, and the `names` to which clients connect
 #   (docs/certificates.md). Members restart in turn to begin with it, and take a renewed one without a restart.
+# @param extra_options
+#   Settings that are added to `override_options`, and so to those of `galera::site`.
 # @param override_options
 #   Further settings of MariaDB by section of the option file, such as `{ 'mysqld' => { 'max_connections' => 500 } }`.
 #   Dynamic settings take effect at once; for the others the members restart one at a time. Settings that are fixed when
@@ -123,7 +125,10 @@ define galera::host (
   Optional[String]                   $kept_copies_directory  = undef,
   Optional[Boolean]                  $replace_without_copy   = undef,
   Hash[String[1], Hash[String[1], Optional[Variant[Galera::Option_value, Deferred, Sensitive[Deferred], Array]]]] $override_options = galera::site('override_options', {}),
+  Optional[Hash[String[1], Hash]]    $extra_options          = undef,
 ) {
+  $options = galera::node_options($override_options, $extra_options)
+
   ['datadir', 'config_file', 'wsrep_provider', 'kept_copies_directory'].each |$path| { galera::checked('path', $path) }
 
   if $client_tls and [$client_tls['certificate'], $client_tls['key']].any |$file| { $file !~ /\A\/.*\z/ } {
@@ -134,13 +139,17 @@ define galera::host (
 
   $service = $service_name.lest || { $galera::service_name }
 
+  if $ensure == 'present' and getvar('galera::replica::ensure') == 'present' and $galera::replica::service_name == $service {
+    fail('this node cannot be a replica and a member: set galera::replica to absent, or remove the member and its backups')
+  }
+
   # The newest mariadb-backup would upgrade a pinned server, and the site may not want a package at all.
   $declared  = (['mariadb-server', 'mariadb-server-galera'] + $sst_packages.lest || { [] }).filter |$one| { defined(Package[$one]) }
   $is_banned = $declared.any |$one| { Package[$one]['ensure'] in ['absent', 'purged'] and $one in $sst_packages }
   $is_pinned = $package_ensure =~ Pattern[/\d/] or $facts['galera_server_held'] == true or $declared.any |$one| {
     $one =~ /\Amariadb-server/ and (Package[$one]['ensure'] =~ Pattern[/\d/] or Package[$one]['mark'] == 'hold')
   }
-  $is_given  = $wsrep_sst_method or $override_options.any |$_, $settings| { /sst.method\z/ in $settings }
+  $is_given  = $wsrep_sst_method or $options.any |$_, $settings| { /sst.method\z/ in $settings }
 
   # The public variables of the plan galera::host. What is not given is left to the plan's own defaults.
   $parameters = {
@@ -162,7 +171,7 @@ define galera::host (
     'wsrep_provider_options' => $wsrep_provider_options,
     'sst_tls'                => $sst_tls,
     'client_tls'             => $client_tls,
-    'override_options'       => $override_options ? { Hash[Any, Any, 1] => galera::checked_options($override_options), default => undef },
+    'override_options'       => $options ? { Hash[Any, Any, 1] => galera::checked_options($options), default => undef },
     'package_ensure'         => $package_ensure,
     'package_name'           => $package_name,
     'drain_timeout'          => $drain_timeout,

@@ -38,7 +38,7 @@ class galera (
   $directory = { 'ensure' => 'directory', 'owner' => 'root', 'group' => 'root', 'mode' => '0755' }
 
   if getvar('galera::replica::ensure') == 'present' and getvar('galera::replica::service_name') == $service_name {
-    fail($galera::replica::both_roles)
+    warning($galera::replica::both_roles)
   }
 
   contain galera::confinement

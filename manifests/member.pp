@@ -77,6 +77,9 @@
 # @param override_options
 #   Settings of MariaDB by section of the option file, as in `galera::host`. Values may be `Sensitive` or `Deferred`.
 #   Dynamic settings take effect at once; for the others the members restart one at a time.
+# @param extra_options
+#   Settings in the same format that are added to `override_options`, and so to those of `galera::site`. Hiera merges
+#   this parameter over all its levels.
 # @param package_ensure
 #   `latest` or a version, to upgrade the package of the database server. Members are upgraded and restarted one at a
 #   time, while all are Synced. Default: no upgrades.
@@ -149,6 +152,7 @@ class galera::member (
   Optional[Hash[String[1], Any]]                             $snapshot               = undef,
   Hash[String[1], Any]                                       $parameters             = {},
   Hash[String[1], Hash[String[1], Optional[Variant[Galera::Option_value, Deferred, Sensitive[Deferred], Array]]]] $override_options = {},
+  Optional[Hash[String[1], Hash]]                            $extra_options          = undef,
 ) {
   galera::checked('source', 'snapshot_source')
 
@@ -179,6 +183,7 @@ class galera::member (
     'sst_tls'                => $sst_tls,
     'client_tls'             => $client_tls,
     'override_options'       => $options.empty ? { true => undef, default => $options },
+    'extra_options'          => $extra_options,
     'package_ensure'         => $package_ensure,
     'package_name'           => $package_name,
     'drain_timeout'          => $drain_timeout,

@@ -14,12 +14,8 @@ class galera::operator_files {
   $files.filter |$_, $source| { find_file($source) }.each |$path, $source| {
     galera::shared_resource('file', $path.regsubst('/[^/]*\z', ''), { 'ensure' => 'directory' })
 
-    file { $path:
-      ensure  => file,
-      owner   => 'root',
-      group   => 'root',
-      mode    => '0644',
-      content => file($source),
-    }
+    galera::shared_resource('file', $path, {
+        'ensure' => 'file', 'owner' => 'root', 'group' => 'root', 'mode' => '0644', 'content' => file($source),
+    })
   }
 }

@@ -86,7 +86,7 @@ class galera::orchestrator (
   Hash[String[1], Integer[1]]        $limits              = {},
   Optional[Variant[Hash, String]]    $postgresql          = undef,
   Optional[
-    Variant[Sensitive[String], Sensitive[Deferred], Deferred]
+    Variant[Sensitive[Optional[String]], Sensitive[Deferred], Deferred]
   ]                                  $postgresql_password = undef,
   Array[Pattern[/\A[a-z0-9._-]+\z/]] $peers               = galera::site('orchestrators', []) - [$certname],
   Boolean                            $manage_libpq        = true,
@@ -107,7 +107,10 @@ class galera::orchestrator (
     fail("galera::orchestrator: add ${certname} to 'orchestrators' of galera::site, so that the other nodes use it")
   }
 
-  if !$postgresql and ($postgresql_password or !$peers.empty) {
+  # Hiera makes a null Sensitive, too.
+  $has_password = $postgresql_password !~ Optional[Sensitive[Undef]]
+
+  if !$postgresql and ($has_password or !$peers.empty) {
     fail('galera::orchestrator: peers and postgresql_password need the parameter postgresql: a SQLite store cannot be shared')
   }
 
@@ -165,14 +168,14 @@ class galera::orchestrator (
 
   $password_file = "${config_dir}/postgresql.password"
   $database      = $postgresql.then |$given| {
-    if $postgresql_password { $given + { 'password_file' => $password_file } } else { $given }
+    if $has_password { $given + { 'password_file' => $password_file } } else { $given }
   }
 
   $others       = $peers - [$certname]
   $all_names    = [$certname] + $others
   $peer_rules   = if $others.empty { [] } else { [{ 'name' => 'other orchestrators', 'routes' => '*', 'allow' => $others }] }
-  $site_rules   = { 'proxies' => '/plan/v1/clusters/*/overview', 'monitors' => '/metrics' }.map |$role, $route| {
-    unless galera::site($role).empty { { 'name' => "${role} of galera::site", 'routes' => $route, 'allow' => galera::site($role) } }
+  $site_rules   = { 'proxies' => "/plan/v1/clusters/${galera::site('cluster', '*')}/overview", 'monitors' => '/metrics' }.map |$role, $route| {
+    unless galera::site($role).empty { { 'name' => "${role} of galera::site", 'routes' => $route, 'allow' => galera::site_peers($role) } }
   }.filter |$rule| { $rule }
   $own_compiler = $compilers.empty or $certname in $compilers
 
@@ -248,7 +251,7 @@ class galera::orchestrator (
   }
 
   # The daemon reads it for each connection.
-  if $postgresql_password {
+  if $has_password {
     $check    = ['galera::orchestrator: postgresql_password', $postgresql_password]
     $password = $postgresql_password ? {
       Sensitive[String] => galera::password_line(*$check),

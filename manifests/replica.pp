@@ -33,6 +33,8 @@
 #   The address of that port. Default: all.
 # @param override_options
 #   As in `galera::member`. A change restarts the server; a promoted one reads it at its next start.
+# @param extra_options
+#   As in `galera::member`.
 # @param client_tls
 #   As in `galera::member`.
 # @param orchestrator_url
@@ -66,7 +68,7 @@
 #   As in `galera::backup`.
 class galera::replica (
   Galera::Cluster_title                                                          $cluster              = galera::site('cluster'),
-  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $key                  = galera::site('key'),
+  Optional[Variant[Sensitive[Optional[Variant[String, Deferred]]], Deferred]]    $key                  = galera::site_secret('key', $cluster),
   Enum['present', 'absent']                                                      $ensure               = 'present',
   String                                                                         $repository           = galera::site('repository', '/var/backups/galera'),
   Optional[Variant[String, Integer]]                                             $delay                = undef,
@@ -78,6 +80,7 @@ class galera::replica (
     Pattern[/\A[\w.-]+\z/],
     Hash[Pattern[/\A[\w.-]+\z/], Optional[Variant[Galera::Option_value, Numeric, Deferred, Sensitive[Deferred], Array]]]
   ]                                                                              $override_options     = galera::site('override_options', {}),
+  Optional[Hash[String[1], Hash]]                                                $extra_options        = undef,
   Optional[Galera::Client_tls]                                                   $client_tls           = galera::site('client_tls'),
   Optional[Variant[String, Array]]                                               $orchestrator_url     = galera::site('orchestrator_url'),
   Optional[Array[String[1], 1]]                                                  $packages             = undef,
@@ -85,17 +88,17 @@ class galera::replica (
   Optional[Variant[String, Integer]]                                             $restore_memory       = undef,
   Optional[String]                                                               $s3_endpoint          = galera::site('s3_endpoint'),
   Optional[Pattern[/\A[\w-]+\z/]]                                                $s3_region            = galera::site('s3_region'),
-  Optional[Variant[String[1], Sensitive[String], Sensitive[Deferred], Deferred]] $s3_access_key_id     = galera::site('s3_access_key_id'),
-  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $s3_secret_access_key = galera::site('s3_secret_access_key'),
-  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $s3_session_token     = galera::site('s3_session_token'),
-  Optional[Variant[String[1], Sensitive[String], Sensitive[Deferred], Deferred]] $s3_proxy             = galera::site('s3_proxy'),
+  Optional[Variant[String[1], Sensitive[Optional[Variant[String, Deferred]]], Deferred]] $s3_access_key_id     = galera::site_secret('s3_access_key_id', $cluster, $repository),
+  Optional[Variant[Sensitive[Optional[Variant[String, Deferred]]], Deferred]]    $s3_secret_access_key = galera::site_secret('s3_secret_access_key', $cluster, $repository),
+  Optional[Variant[Sensitive[Optional[Variant[String, Deferred]]], Deferred]]    $s3_session_token     = galera::site_secret('s3_session_token', $cluster, $repository),
+  Optional[Variant[String[1], Sensitive[Optional[Variant[String, Deferred]]], Deferred]] $s3_proxy             = galera::site_secret('s3_proxy', $cluster, $repository),
   Variant[String, Array[String]]                                                 $sftp_host_keys       = galera::site('sftp_host_keys', []),
-  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $sftp_private_key     = galera::site('sftp_private_key'),
-  Optional[Variant[Sensitive[String], Sensitive[Deferred], Deferred]]            $sftp_password        = galera::site('sftp_password'),
+  Optional[Variant[Sensitive[Optional[Variant[String, Deferred]]], Deferred]]    $sftp_private_key     = galera::site_secret('sftp_private_key', $cluster, $repository),
+  Optional[Variant[Sensitive[Optional[Variant[String, Deferred]]], Deferred]]    $sftp_password        = galera::site_secret('sftp_password', $cluster, $repository),
   Hash[
     Pattern[/\A[a-z][a-z0-9-]*\z/],
     Variant[String, Numeric, Boolean, Sensitive[String], Sensitive[Deferred], Deferred]
-  ]                                                                              $rclone_options       = galera::site('rclone_options', {}),
+  ]                                                                              $rclone_options       = galera::site_secret('rclone_options', $cluster),
 ) {
   $libexec  = lookup('galera::libexec_directory', { 'default_value' => '/usr/local/lib/galera' })
   $launcher = "${libexec}/background"
@@ -105,7 +108,8 @@ class galera::replica (
   $restarts = '/etc/needrestart/conf.d/galera-replica.conf'
   $pem      = '/var/lib/galera-member/tls/clients.pem'
 
-  $both_roles = 'this node cannot be a replica and a member: set galera::replica to absent, or remove the member and its backups'
+  $both_roles = 'this replica also has the class galera, which keeps its server from starting: remove its member and backups, even absent ones'
+  $options    = galera::node_options($override_options, $extra_options)
 
   exec { 'reload systemd for galera-replica':
     command     => 'systemctl daemon-reload',
@@ -151,7 +155,7 @@ class galera::replica (
     galera::checked('endpoint', 's3_endpoint')
     galera::check_repository('galera::replica')
     if getvar('galera::service_name') == $service_name {
-      fail($both_roles)
+      warning($both_roles)
     }
 
     contain galera::confinement
@@ -212,7 +216,7 @@ class galera::replica (
       rclone_options       => unless $rclone_options.empty { $rclone_options },
       sftp_private_key     => $sftp_private_key,
       sftp_password        => $sftp_password,
-      override_options     => galera::checked_options($override_options),
+      override_options     => galera::checked_options($options),
       admission            => if $trusted['authenticated'] == 'remote' { galera::admission("${cluster}/replicas", 'Galera::Replica') },
       settings             => {
         'cluster'        => $cluster,
@@ -231,6 +235,7 @@ class galera::replica (
           'health_port'        => $health_port,
           'health_address'     => galera::checked('listen', 'health_address'),
           'option_directory'   => $option_file.regsubst('/[^/]*\z', ''),
+          'member_file'        => $option_file,
           'client_certificate' => if $client_tls { $pem },
           'orchestrators'      => galera::checked('orchestrator', 'orchestrator_url').then |$urls| { [$urls].flatten },
         }.filter |$_, $value| { $value != undef },

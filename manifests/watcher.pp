@@ -19,6 +19,8 @@
 # @param health_port
 #   The TCP port for health checks, usually 9200. The answer has the status 200 if the member is Synced and accepts
 #   new clients, otherwise 503. For the path `/writer` it is 200 on one member of the cluster. Default: no health checks.
+# @param health_address
+#   The IP address of that port. It must be the member's `address`, at which proxies and other members ask. Default: all.
 # @param available_when_donor
 #   Whether the answer is 200 also while the member is a donor or desynced.
 # @param available_when_read_only
@@ -44,6 +46,7 @@ class galera::watcher (
   Enum['present', 'absent']   $ensure                   = 'present',
   Boolean                     $agent_runs               = true,
   Optional[Integer[1, 65535]] $health_port              = unless galera::site('proxies').empty { 9200 },
+  Optional[String]            $health_address           = undef,
   Boolean                     $available_when_donor     = false,
   Boolean                     $available_when_read_only = true,
   Boolean                     $probe_skips_init_connect = false,
@@ -140,6 +143,7 @@ class galera::watcher (
           'program'                  => $program,
           'agent_runs'               => $agent_runs,
           'health_port'              => $health_port,
+          'health_address'           => galera::checked('ip', 'health_address'),
           'handover_timeout'         => $handover_timeout,
           'reserve_writer'           => $reserve_writer,
           'available_when_donor'     => $available_when_donor,

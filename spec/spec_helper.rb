@@ -9,6 +9,7 @@ MODULE_ROOT = File.expand_path('..', __dir__)
 $LOAD_PATH.unshift(File.join(MODULE_ROOT, 'lib'))
 
 require 'rspec-puppet'
+require_relative 'support/compiler_library'
 
 # The module path of the specs holds links to this module and to one with heirs of its plans, and is gone afterwards.
 FIXTURE_MODULES = Dir.mktmpdir('galera-spec-modules')

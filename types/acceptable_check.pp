@@ -2,7 +2,7 @@
 type Galera::Acceptable_check = Enum[
   'accounts_differ', 'agent_disabled', 'agent_noop', 'agent_runs_off', 'all_proxies_silent', 'all_read_only',
   'appliers', 'arbitrator_detached', 'archive_behind', 'archive_files_lost', 'archive_gap', 'archiver_failed',
-  'backup_failed', 'backup_not_verified', 'backup_overdue', 'backup_untested', 'change_pending',
+  'backup_failed', 'backup_key_exposed', 'backup_not_verified', 'backup_overdue', 'backup_untested', 'change_pending',
   'client_certificate_expired', 'client_certificate_expiring', 'client_certificate_refused', 'client_port_unreachable',
   'clients_refused', 'clients_unproven', 'cluster_too_small', 'cluster_went_back', 'comparison_due',
   'comparison_failed', 'connections_full', 'disk_full', 'disk_low', 'disk_slow', 'event_on_none', 'event_on_several',

@@ -7,7 +7,7 @@
 #   members    addresses, to each of which it writes once a second, with an ordinary account on a new connection
 #   proxy      the same for the address of a proxy
 #   pools      by name, the address to which a client keeps its connections, with its driver's defaults
-#   sessions   pairs of a name and an address, on each of which a client keeps one session, and reads once a second
+#   sessions   a name, an address and a port, on each of which a client keeps one session, and reads once a second
 #   peak       addresses, to each of which 40 clients send slow statements
 #   ca         the file with which all clients verify the server
 
@@ -61,8 +61,8 @@ rescue Mysql2::Error => e
   event.to_h.merge(error: e.message)
 end
 
-def read_state(address, kept)
-  kept[:client] ||= connect(address)
+def read_state(address, port, kept)
+  kept[:client] ||= connect(address, port: port)
   row = kept[:client].query(STATE).first
   { member: kept[:member] = row['member'], view: row['view'], fit: row['fit'] == 1 }
 rescue Mysql2::Error => e
@@ -98,9 +98,9 @@ SETTINGS['pools']&.each do |name, address|
   pool = []
   repeat(0.02..0.2) { order(name, address, pool).merge(pool: name) }
 end
-SETTINGS['sessions']&.each do |name, address|
+SETTINGS['sessions']&.each do |name, address, port|
   kept = {}
-  repeat { read_state(address, kept).merge(session: name) }
+  repeat { read_state(address, port, kept).merge(session: name) }
 end
 SETTINGS['peak']&.cycle(40) do |address|
   kept = {}

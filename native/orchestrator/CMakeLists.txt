@@ -1,4 +1,4 @@
-plan_apart(service/watch.cc)
+plan_apart(service/reports.cc service/watch.cc)
 plan_apart(http/server.cc http/routes.cc)
 plan_apart(http/stream.cc)
 plan_apart(store/postgres/libpq.cc)
@@ -29,7 +29,7 @@ target_include_directories(plan_orchestrator_postgres SYSTEM PRIVATE ${LIBPQ_INC
 plan_layer(orchestrator
   SOURCES checks.cc first_step.cc conversation.cc declaration.cc memory_loss.cc process.cc programs.cc timeline.cc
           service/commit.cc service/configure.cc service/dead_letters.cc service/describe.cc service/describe_net.cc
-          service/events.cc service/forks.cc service/operator.cc service/service.cc service/watch.cc
+          service/events.cc service/forks.cc service/operator.cc service/reports.cc service/service.cc service/watch.cc
   DEPENDS orchestrator_store protocol engine diagnostics values base
   SYSTEM plan_boost)
 

@@ -196,8 +196,9 @@ class Service {
   [[nodiscard]] boost::json::value overview(std::string_view title, Instant now, std::chrono::milliseconds report_age) const;
   // This host reaches no member's watcher. Its report counts as long as an agent run's, and is not stored.
   void record_blind_host(std::string_view title, const std::string& certname, Instant now);
-  // The status of a replica, which is not stored either. Its admission is for "TITLE/replicas", so it cannot join with that.
+  // The status of a replica, of which only the name is stored. Its admission is for "TITLE/replicas", so it cannot join with that.
   [[nodiscard]] std::optional<Error> record_replica(const std::string& title, const std::string& certname, std::string_view body, Instant now);
+  [[nodiscard]] std::optional<Error> forget_replica(const std::string& title, const std::string& certname, Instant now);
   [[nodiscard]] boost::json::value timeline(std::string_view title) const;    // what happened; its texts are for people
   [[nodiscard]] std::uint64_t revision() const;      // the highest of all
   // Another number whenever what is described of the cluster may differ; also after a restart of the daemon.

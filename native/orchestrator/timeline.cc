@@ -43,7 +43,13 @@ Status Timeline::restore(const StoredEvent& row) {
 void Timeline::keep(Entry entry) {
   const bool command = entry.subject.aspect.empty();
   const bool full = (command ? commands_ : entries_.size() - commands_) == kKept;
-  if (full) entries_.erase(std::ranges::find(entries_, command, [](const Entry& one) { return one.subject.aspect.empty(); }));
+  if (entry.fields.contains("pinned") && pinned_.size() < kKept / 2) pinned_[entry.subject] = entry.id;
+  else pinned_.erase(entry.subject);
+  const auto may_go = [&](const Entry& one) {
+    const auto pin = pinned_.find(one.subject);
+    return one.subject.aspect.empty() == command && (pin == pinned_.end() || pin->second != one.id);
+  };
+  if (full) entries_.erase(std::ranges::find_if(entries_, may_go));
   else if (command) ++commands_;
   entries_.push_back(std::move(entry));
 }
@@ -92,6 +98,15 @@ void Timeline::follow_if_lasting(const Subject& subject, const std::string& is, 
   const bool is_news = known_[subject].is != clipped(is, kTextBytes);
   if (is_news && now < unsettled_.try_emplace(subject, now).first->second + kBrief) return;
   follow(subject, is, now, std::move(fields));
+}
+
+void Timeline::pin(const Subject& subject, const std::string& text, engine::Instant now) {
+  if (pinned_.contains(subject) || !may_speak_of(subject.certname, now)) return;
+  append({0, now.time_since_epoch().count(), subject, text, 1, {{"topic", subject.aspect}, {"pinned", true}}});
+}
+
+void Timeline::unpin(const Subject& subject, const std::string& text, engine::Instant now) {
+  if (pinned_.contains(subject)) append({0, now.time_since_epoch().count(), subject, text});
 }
 
 bool Timeline::behind() const {

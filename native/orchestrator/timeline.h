@@ -49,6 +49,10 @@ class Timeline {
   void follow(const Subject& subject, const std::string& is, engine::Instant now, boost::json::object fields = {});
   // The same, but only if nothing else is followed for kBrief: a state that passes by itself gets no entry.
   void follow_if_lasting(const Subject& subject, const std::string& is, engine::Instant now, boost::json::object fields = {});
+  // An entry that no later one displaces until unpin(). Each does nothing if the subject is in that state already.
+  void pin(const Subject& subject, const std::string& text, engine::Instant now);
+  void unpin(const Subject& subject, const std::string& text, engine::Instant now);
+  [[nodiscard]] const std::map<Subject, std::uint64_t>& pinned() const { return pinned_; }
   void assume(const Subject& subject, const std::string& is) { known_[subject] = {is}; }   // no entry
   [[nodiscard]] const std::map<Subject, Known>& known() const { return known_; }
   [[nodiscard]] bool behind() const;                               // changes wait for an entry
@@ -75,6 +79,7 @@ class Timeline {
   std::deque<Entry> entries_;
   std::size_t commands_ = 0;         // among them
   std::map<Subject, Known> known_;
+  std::map<Subject, std::uint64_t> pinned_;                        // the entry's id; at most half of kKept
   std::map<Subject, engine::Instant> unsettled_;                   // since when follow_if_lasting holds an entry back
   std::map<std::string, engine::Instant> spent_until_;             // by certname
   std::uint64_t next_ = 1;           // id

@@ -23,12 +23,24 @@ std::optional<Move> find(const std::vector<Move>& moves, Kind kind) {
   return found == moves.end() ? std::nullopt : std::optional(*found);
 }
 
-// The last server ends first, and the others write a row while they have a quorum.
+// The last server ends first, and the others write a row while they have a quorum. A killed one lacks the last row.
 void end_in_turn(Servers& servers, Servers::End how) {
   for (std::size_t i = servers.size(); i-- > 0;) {
     servers.end_server(i, how, {});
-    if (servers.may_write()) servers.write_row(servers.component());
+    if (servers.may_write()) servers.write_row(Servers::only(0));
   }
+}
+
+// The starts 4 to 8 of `--formed`. From 6 on, the last servers' disks name an earlier component, which lacks the first.
+void end_unobserved(Servers& servers, std::uint8_t formed) {
+  end_in_turn(servers, formed == 5 ? Servers::End::killed : Servers::End::stopped);
+  if (formed < 6 || servers.size() < 3) return;
+  Server &second = servers.of(1), &third = servers.of(2);
+  third.companions = {third.companions.front(), formed == 8 ? Name{} : second.companions.front()};
+  if (formed == 6) second.companions = {second.companions.front(), third.companions.front()};
+  if (formed != 7) return;
+  third.last_view = static_cast<Members>(Servers::only(1) | Servers::only(2));
+  third.node = third.companions.front();
 }
 
 }  // namespace
@@ -163,7 +175,7 @@ std::optional<Fault> Calm::form(SmallWorld& world) {
     state.left.outages = 1;
     state = world.after(state, {Kind::outage}, faults);
   }
-  if (world.bounds().formed >= 4) end_in_turn(state.servers, world.bounds().formed == 4 ? Servers::End::stopped : Servers::End::killed);
+  if (world.bounds().formed >= 4) end_unobserved(state.servers, world.bounds().formed);
   state.bound(world.bounds());
   world.begin_with(state);
   return std::nullopt;

@@ -10,6 +10,7 @@
 #include <thread>
 #include <vector>
 
+#include <arpa/inet.h>
 #include <netinet/in.h>
 #include <poll.h>
 #include <sys/socket.h>
@@ -110,21 +111,24 @@ Error refused(const std::string& what) {
 }
 
 // On IPv6 and IPv4 with one socket, or on IPv4 where the kernel has nothing else.
-Result<Descriptor> open_listener(std::uint16_t port) {
-  Descriptor socket(::socket(AF_INET6, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
-  const bool both = socket.valid();
-  if (!both) socket = Descriptor(::socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
-  if (!socket.valid()) return refused("cannot open a socket");
-  const int on = 1;
-  const int off = 0;
-  ::setsockopt(socket.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
-  if (both) ::setsockopt(socket.get(), IPPROTO_IPV6, IPV6_V6ONLY, &off, sizeof off);
+Result<Descriptor> open_listener(std::uint16_t port, const std::string& host) {
   sockaddr_in6 six{};
   six.sin6_family = AF_INET6;
   six.sin6_port = htons(port);
   sockaddr_in four{};
   four.sin_family = AF_INET;
   four.sin_port = htons(port);
+  const bool is_four = ::inet_pton(AF_INET, host.c_str(), &four.sin_addr) == 1;
+  const bool is_six = ::inet_pton(AF_INET6, host.c_str(), &six.sin6_addr) == 1;
+  if (!host.empty() && !is_four && !is_six) return Error{"health.listen", "health checks cannot be answered: '" + host + "' is not an IP address"};
+  Descriptor socket(is_four ? -1 : ::socket(AF_INET6, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+  const bool both = socket.valid();
+  if (!both && !is_six) socket = Descriptor(::socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+  if (!socket.valid()) return refused("cannot open a socket");
+  const int on = 1;
+  const int off = 0;
+  ::setsockopt(socket.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+  if (both) ::setsockopt(socket.get(), IPPROTO_IPV6, IPV6_V6ONLY, &off, sizeof off);
   const auto* address = both ? reinterpret_cast<const sockaddr*>(&six) : reinterpret_cast<const sockaddr*>(&four);
   const socklen_t size = both ? sizeof six : sizeof four;
   if (::bind(socket.get(), address, size) != 0 || ::listen(socket.get(), kBacklog) != 0) {
@@ -158,8 +162,8 @@ HealthServer::~HealthServer() {
   state_->thread.join();
 }
 
-Result<std::unique_ptr<HealthServer>> HealthServer::listen(std::uint16_t port, Ask ask) {
-  auto listener = open_listener(port);
+Result<std::unique_ptr<HealthServer>> HealthServer::listen(std::uint16_t port, Ask ask, const std::string& host) {
+  auto listener = open_listener(port, host);
   if (!listener) return listener.error();
   std::unique_ptr<State> state(new State{.listener = std::move(*listener), .ask = std::move(ask)});
   return std::unique_ptr<HealthServer>(new HealthServer(std::move(state)));

@@ -23,8 +23,8 @@ class HealthServer {
   };
   using Ask = std::function<Availability(const Request&)>;
 
-  // Listens on all addresses; port 0 takes a free one. `ask` is called by the thread for each request, and must not wait.
-  static Result<std::unique_ptr<HealthServer>> listen(std::uint16_t port, Ask ask);
+  // Listens on `host`, an IP address, or on all; port 0 takes a free one. `ask` is called by the thread for each request, and must not wait.
+  static Result<std::unique_ptr<HealthServer>> listen(std::uint16_t port, Ask ask, const std::string& host = "");
   ~HealthServer();
   HealthServer(const HealthServer&) = delete;
   HealthServer& operator=(const HealthServer&) = delete;

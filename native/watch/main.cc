@@ -31,6 +31,7 @@ constexpr std::string_view kUsage =
     "\n"
     "  --no-agent-runs                 only inform the orchestrator, start no agent runs\n"
     "  --health-port PORT              answer health checks of load balancers: 200 when Synced and open to clients, else 503\n"
+    "  --health-address ADDRESS        answer them only on this IP address\n"
     "                                  the path /writer has 200 on one member of the cluster\n"
     "  --handover-timeout SECONDS      how long a handover may keep new clients waiting (default: 3)\n"
     "  --available-when-donor          200 also while the member is a donor, or desynced\n"
@@ -134,6 +135,8 @@ int main(int argc, char** argv) {
       options.handover_timeout = std::chrono::seconds(*seconds);
     } else if (word == "--cards" && has_value) {
       options.cards = words[++i];
+    } else if (word == "--health-address" && has_value) {
+      options.health_address = words[++i];
     } else if (word == "--health-port" && has_value) {
       options.health_port = read_positive<std::uint16_t>(words[++i]);
       if (!options.health_port) return wrong_use("'" + std::string(words[i]) + "' is not a TCP port");

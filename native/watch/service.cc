@@ -119,7 +119,7 @@ void Service::delay_daemon(const Descriptor& stop) const {
 
 void Service::open_health() {
   if (health_ || !options_.health_port) return;
-  auto opened = HealthServer::listen(*options_.health_port, std::bind_front(&Service::answer_check, this));
+  auto opened = HealthServer::listen(*options_.health_port, std::bind_front(&Service::answer_check, this), options_.health_address);
   port_closed_ = !opened;
   if (!opened) {
     port_.say(Level::error, text_of(opened.error()));

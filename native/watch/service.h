@@ -16,6 +16,7 @@ struct Options {
   std::string cards = "/var/lib/galera-watch";
   WatcherSettings watcher = {};
   std::optional<std::uint16_t> health_port = {};   // nothing: no health check
+  std::string health_address = {};                 // empty: all addresses
   AvailabilityRules rules = {};
   std::chrono::seconds handover_timeout{3};        // how long a leaving writer waits for its clients
   std::string maintenance = "/var/tmp/clustercheck.disabled";   // while this file exists, the member is not available

@@ -32,6 +32,17 @@ RSpec.describe 'a replica that cannot seed' do
     expect_orders '1,2,3'
   end
 
+  it 'follows after a drop of no table, also past later DDL, and doubts after that of a real one' do
+    directory = "#{replica.host.database.datadir}/shop"
+    FileUtils.touch(directory, mtime: Time.now - 60)
+    replica.sql('USE shop; DROP TABLE IF EXISTS monthly_totals')
+    write('CREATE TABLE later (id INT PRIMARY KEY); INSERT INTO orders VALUES (2)')
+    expect_orders '1,2'
+    FileUtils.touch(directory, mtime: Time.now - 60)
+    replica.sql('DROP TABLE IF EXISTS shop.later')
+    expect_orders '1,2', 'data_in_doubt', 'round_failed'
+  end
+
   it 'follows on after a local row, until an operator accepts it, and finds the next one' do
     replica.sql('INSERT INTO shop.orders VALUES (8)')
     write('INSERT INTO orders VALUES (2)')

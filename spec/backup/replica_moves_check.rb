@@ -60,7 +60,7 @@ RSpec.describe 'a replica that takes writes' do
 
   it "has the members' settings, names its own, and takes changes after the promotion", :aggregate_failures do
     cluster.sql("SET GLOBAL max_connections = 400, GLOBAL time_zone = '+02:00', GLOBAL sql_mode = ''; " \
-                'CREATE EVENT invoices ON SCHEDULE EVERY 1 DAY DO DO 0')
+                'SET GLOBAL div_precision_increment = 9; CREATE EVENT invoices ON SCHEDULE EVERY 1 DAY DO DO 0')
     back_up
     replica.declare(options: { mysqld: { wait_timeout: 600 } })
     replica.command('seed', yes: true)
@@ -69,13 +69,14 @@ RSpec.describe 'a replica that takes writes' do
     expect(replica.command('check')['said'].drop(1)).to match([/wait_timeout is '600' here, and '28800'/])
     %w[drill end-drill].each { |verb| replica.command(verb, yes: true) }
     expect(replica.command('promote', force: true, yes: true)['said'].join).to include('invoices', 'job1', 'job7')
-    query = 'SELECT @@max_connections, @@time_zone, @@sql_mode, @@max_allowed_packet'
+    query = 'SELECT @@max_connections, @@time_zone, @@sql_mode, @@max_allowed_packet, 1 / 3'
     expect(replica.sql("#{query}, @@max_connect_errors")).to eq("#{cluster.sql(query)}\t4294967295")
     replica.declare(options: { mysqld: { max_connections: 900 } })
     expect { replica.follow }.not_to(change { replica.host.database.start_id })
     system('systemctl', 'restart', 'replica', exception: true)
     expect(replica.sql(query)).to start_with("900\t+02:00")
   ensure
-    cluster.sql('SET GLOBAL max_connections = DEFAULT, GLOBAL time_zone = DEFAULT, GLOBAL sql_mode = DEFAULT')
+    cluster.sql('SET GLOBAL max_connections = DEFAULT, GLOBAL time_zone = DEFAULT, GLOBAL sql_mode = DEFAULT, ' \
+                'GLOBAL div_precision_increment = DEFAULT')
   end
 end

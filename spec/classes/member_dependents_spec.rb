@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 require 'spec_helper'
-require 'puppet_x/plan/checker'
 
 RSpec.describe 'galera::member' do
   let(:params) { { cluster: 'cluster_1' } }
@@ -11,7 +10,7 @@ RSpec.describe 'galera::member' do
      notify { 'opens a port': require => Class['galera::member'] }"
   end
 
-  before { allow(PuppetX::Plan::Checker).to receive(:check) }
+  before { allow(CompilerLibrary.checker).to receive(:check) }
 
   it 'is complete before the database starts, since members may need what comes then to reach each other' do
     is_expected.not_to contain_event('synced').that_comes_before('Notify[opens a port]')

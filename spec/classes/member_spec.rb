@@ -1,13 +1,12 @@
 # frozen_string_literal: true
 
 require 'spec_helper'
-require 'puppet_x/plan/checker'
 
 RSpec.describe 'galera::member' do
   let(:params) { { cluster: 'cluster_1' } }
   let(:trusted_facts) { { 'certname' => 'db1.example.com' } }
 
-  before { allow(PuppetX::Plan::Checker).to receive(:check) }
+  before { allow(CompilerLibrary.checker).to receive(:check) }
 
   it { is_expected.to compile.with_all_deps }
 

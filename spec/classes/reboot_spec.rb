@@ -1,13 +1,12 @@
 # frozen_string_literal: true
 
 require 'spec_helper'
-require 'puppet_x/plan/checker'
 
 RSpec.describe 'galera::reboot' do
   let(:pre_condition) { "class { 'galera::member': cluster => 'cluster_1', reboot_command => 'shutdown -r now' }" }
   let(:trusted_facts) { { 'certname' => 'db1.example.com' } }
 
-  before { allow(PuppetX::Plan::Checker).to receive(:check) }
+  before { allow(CompilerLibrary.checker).to receive(:check) }
 
   it 'asks the member for a reboot when the file of unattended-upgrades exists' do
     is_expected.to contain_exec('ask for a reboot because of /run/reboot-required')

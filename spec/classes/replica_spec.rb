@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 require 'spec_helper'
-require 'puppet_x/plan/checker'
 
 RSpec.describe 'galera::replica' do
   let(:more) { { delay: '2 hours' } }
@@ -51,7 +50,7 @@ RSpec.describe 'galera::replica' do
     PUPPET
 
     it 'leaves the server to the member' do
-      allow(PuppetX::Plan::Checker).to receive(:check)
+      allow(CompilerLibrary.checker).to receive(:check)
       is_expected.to compile.with_all_deps
       is_expected.to contain_service('galera-replica.service').with_ensure('stopped')
       is_expected.to contain_file('/etc/systemd/system/mariadb.service.d/60-galera-fence-b.conf').with_ensure('file')

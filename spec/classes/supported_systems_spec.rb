@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 require 'spec_helper'
-require 'puppet_x/plan/checker'
 require 'rspec-puppet-facts'
 
 # On every system that metadata.json names, with the facts that it really has.
@@ -25,7 +24,7 @@ RSpec.describe 'the catalogs of a cluster' do
 
   systems.each do |system, facts|
     describe system, type: :host do
-      before { allow(PuppetX::Plan::Checker).to receive(:check) }
+      before { allow(CompilerLibrary.checker).to receive(:check) }
       let(:facts) { facts }
       let(:node) { 'db1.example.com' }
 

@@ -21,7 +21,7 @@ RSpec.describe 'the address of a member' do
       class galera (String $service_name = 'mariadb', String $config_file = '/my.cnf', String $wsrep_provider = '/g.so') { }
     PUPPET
     File.write(path('modules/galera/manifests/watcher.pp'), 'class galera::watcher { }')
-    allow(PuppetX::Plan::Checker).to receive(:check)
+    allow(CompilerLibrary.checker).to receive(:check)
     allow(Puppet::Node::Facts).to receive(:new).and_wrap_original do |make, name, _|
       make.call(name, 'networking' => networking.dup)
     end

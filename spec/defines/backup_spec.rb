@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 require 'spec_helper'
-require 'puppet_x/plan/checker'
 
 RSpec.describe 'galera::backup' do
   let(:title) { 'nightly' }
@@ -11,7 +10,7 @@ RSpec.describe 'galera::backup' do
   let(:more) { {} }
   let(:params) { { cluster: 'cluster_1', key: sensitive('sixteen letters!') }.merge(more) }
 
-  before { allow(PuppetX::Plan::Checker).to receive(:check) }
+  before { allow(CompilerLibrary.checker).to receive(:check) }
 
   context 'beside a site that declares its packages, and beside another backup' do
     let(:more) do

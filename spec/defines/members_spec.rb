@@ -18,7 +18,7 @@ RSpec.describe 'the defines of a member' do
       class galera (String $service_name = 'mariadb', String $config_file = '/my.cnf', String $wsrep_provider = '/g.so') { }
     PUPPET
     File.write(path('modules/galera/plans/host.plan'), 'plan galera::host { }')
-    allow(PuppetX::Plan::Checker).to receive(:check)
+    allow(CompilerLibrary.checker).to receive(:check)
   end
 
   def modulepath
@@ -101,7 +101,7 @@ RSpec.describe 'the defines of a member' do
     end
 
     it 'stops the compilation for a plan with a mistake' do
-      allow(PuppetX::Plan::Checker).to receive(:check).and_call_original
+      allow(CompilerLibrary.checker).to receive(:check).and_call_original
       File.write(path('modules/galera/plans/host.plan'), 'plan galera::host { a mistake }')
       FileUtils.mkdir_p(path('modules/galera/files/bin'))
       File.write(path('modules/galera/files/bin/planctl'), <<~'SHELL', perm: 0o755)

@@ -77,7 +77,7 @@ RSpec.describe 'parameters as people type them' do
   cluster = "#{orchestrator} } galera::cluster { 'c':"
   { "#{replica} delay => 0, max_lag => '90s', health_address => '0.0.0.0' }" => /no error/,
     "#{replica} health_address => 'a:1' }" => /must be an address without a port/,
-    "#{replica} } galera::haproxy { 'c': }" => /is a replica, which needs port 3306/,
+    "#{orchestrator} } file { '/usr/local/share/man/man1/planctl.1': ensure => file }" => /no error/,
     "#{replica} override_options => { mysqld => { port => 3316 } } } galera::haproxy { 'c': }" => /no error/,
     "#{cluster} accept => [{ code => 'accounts_differ', table => 'mysql.proc' }] }" => /no error/,
     "#{cluster} accept => [{ code => 'primary_key' }] }" => /did you mean 'primary_keys'/,
@@ -87,6 +87,9 @@ RSpec.describe 'parameters as people type them' do
   end
 
   { "#{cluster} accept => [{ code => 'room', member => 'db1' }] }" => /whole certname/,
+    "#{replica} } galera::haproxy { 'c': }" => /is a replica, which needs port 3306/,
+    "#{replica} } #{backup} ensure => absent }" => /keeps its server from starting/,
+    "#{member} ensure => absent } #{replica} }" => /keeps its server from starting/,
     "#{cluster} key_version => 2 }" => /set own_keys/,
     "#{cluster} own_keys => true, replication_tls => false }" => /own_keys has no effect/,
     "#{member} } #{backup} replicas => true, fenced => true }" => /that both sites share/,

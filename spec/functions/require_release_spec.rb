@@ -14,7 +14,7 @@ RSpec.describe 'galera::require_release' do
     parts = Dir.glob('{*,files/*,lib/{facter,puppet},lib/puppet_x/{plan,galera/[^n]*}}', base: PlanHelper::MODULE_ROOT)
     parts -= %w[files files/bin lib]
     parts.each { |part| link(File.join(PlanHelper::MODULE_ROOT, part), part) }
-    allow(PuppetX::Plan::Checker).to receive(:check)
+    allow(CompilerLibrary.checker).to receive(:check)
   end
 
   def link(target, part)
@@ -22,7 +22,9 @@ RSpec.describe 'galera::require_release' do
     File.symlink(target, path("modules/galera/#{part}"))
   end
 
+  # A type that is first loaded on a server has no providers, which later examples need.
   def on_a_server
+    Dir.children("#{PlanHelper::MODULE_ROOT}/lib/puppet/type").each { |file| Puppet::Type.type(file[/\w+/]) }
     Puppet.settings.preferred_run_mode = :server
   end
 

@@ -11,13 +11,22 @@ RSpec.describe 'the Hiera key galera::site' do
   let(:site) { YAML.safe_load(example.gsub(/(standby|proxy2)\./, 'member.')).fetch('galera::site') }
   let(:urls) { %w[https://puppet.example.com:8146 https://member.example.com:8146] }
 
+  let(:node_data) { {} }
+
   def catalog(manifest)
     Dir.mktmpdir do |folder|
       File.write("#{folder}/site.yaml", { 'galera::site' => site, 'secrets::backup_key' => 'hush-hush' }.to_yaml)
-      level = { 'name' => 'site', 'data_hash' => 'yaml_data', 'datadir' => folder, 'path' => 'site.yaml' }
+      File.write("#{folder}/node.yaml", node_data.to_yaml)
+      level = { 'name' => 'site', 'data_hash' => 'yaml_data', 'datadir' => folder, 'paths' => %w[node.yaml site.yaml] }
       File.write(Puppet[:hiera_config] = "#{folder}/hiera.yaml", { 'version' => 5, 'hierarchy' => [level] }.to_yaml)
       compile(manifest)
     end
+  end
+
+  def warnings(manifest = 'include galera::member')
+    logs = []
+    Puppet::Util::Log.with_destination(Puppet::Test::LogCollector.new(logs)) { catalog(manifest) }
+    logs.select { |log| log.level == :warning }.map(&:message).grep(/galera::site/)
   end
 
   it 'describes a member and its backup' do
@@ -32,7 +41,8 @@ RSpec.describe 'the Hiera key galera::site' do
   end
 
   it 'gives way to a parameter' do
-    expect(catalog("class { 'galera::replica': cluster => 'c2' }").resource('Class[Galera::Replica]').to_hash)
+    found = catalog("class { 'galera::replica': cluster => 'c2', key => galera::site('key') }")
+    expect(found.resource('Class[Galera::Replica]').to_hash)
       .to include(cluster: 'c2', repository: '/mnt/backup', orchestrator_url: urls, client_tls: site['client_tls'])
   end
 
@@ -40,7 +50,7 @@ RSpec.describe 'the Hiera key galera::site' do
     found = catalog("class { 'galera::orchestrator': postgresql => { hosts => ['pg'] } }")
     rules = YAML.safe_load(found.resource('File[/etc/plan-orchestrator/orchestrator.yaml]')[:content])['authorization']
     expect(rules.to_h { |rule| rule.values_at('routes', 'allow') })
-      .to eq('/plan/v1/clusters/*/overview' => site['proxies'], '/metrics' => site['monitors'],
+      .to eq('/plan/v1/clusters/cluster_1/overview' => site['proxies'], '/metrics' => site['monitors'],
              '*' => %w[puppet.example.com])
     expect(found.resource('File[/usr/local/share/man/man8/plan-orchestrator.8]')[:content]).to include('.SH EXIT')
   end
@@ -57,6 +67,88 @@ RSpec.describe 'the Hiera key galera::site' do
     expect { catalog('include galera::orchestrator') }.to raise_error(/a SQLite store cannot be shared/)
     site['orchestrators'].pop
     expect { catalog('include galera::orchestrator') }.to raise_error(/add member.example.com to 'orchestrators'/)
+  end
+
+  it 'understands capitals and patterns among the proxies, and refuses a wrong regular expression' do
+    %w[Member.example.com *.example.com].each do |name|
+      site['proxies'] = [name]
+      expect(catalog('include galera::proxies').resource('Galera::Haproxy[cluster_1]')).not_to be_nil
+    end
+    site.update('proxies' => ['/*.example.com/'], 'orchestrators' => ['member.example.com'])
+    expect { catalog('include galera::orchestrator') }.to raise_error(/no valid regular expression/)
+  end
+
+  context 'with a bucket' do
+    before do
+      site['repository'].update('url' => 's3://b', 's3_endpoint' => 'https://s3', 's3_access_key_id' => 'hush-id',
+                                's3_secret_access_key' => 'hush-s3', 's3_proxy' => 'http://a:hush@proxy',
+                                'rclone_options' => { 's3-sse-customer-key' => 'hush-sse' })
+    end
+
+    it 'gives another cluster none of its secrets' do
+      start = "galera::backup { 'b': cluster => 'staging', repository => '/mnt/staging',"
+      expect(catalog("#{start} key => Sensitive('own') }").resources.map(&:to_hash).inspect).not_to include('hush')
+      expect { catalog("#{start} }") }.to raise_error(/needs key. The secrets of galera::site are for cluster/)
+    end
+
+    it 'gives a folder of the same cluster the key, and no credentials' do
+      backup = catalog("galera::backup { 'b': repository => '/mnt/b' }").resource('Galera_backup[b]')
+      expect([backup[:key], backup[:s3_secret_access_key]]).to eq(['hush-hush', nil])
+    end
+
+    it 'refuses to fall back to the local folder, unless the manifest names that' do
+      site['repository'].delete('url')
+      expect { catalog("galera::backup { 'b': }") }.to raise_error(/would use the local folder/)
+      expect { catalog("galera::backup { 'b': repository => '/var/backups/galera' }") }.not_to raise_error
+    end
+  end
+
+  it "adds a node's extra_options to the site's" do
+    site.dig('override_options', 'mysqld')['long_query_time'] = 9
+    node_data['galera::member::extra_options'] = { 'mysqld' => { 'long-query-time' => 2 } }
+    expect(catalog('include galera::member').resource('Plan_process[Galera::Host[member]]')[:parameters])
+      .to include('override_options' => { 'mysqld' => { 'max_connections' => 500, 'long-query-time' => 2 } })
+    expect(warnings).to eq([])
+  end
+
+  it "warns when a node's override_options drop those of the site" do
+    node_data['galera::member::override_options'] = { 'mysqld' => { 'long_query_time' => 2 } }
+    expect(warnings).to match([/lacks max_connections of galera::site/])
+  end
+
+  it 'warns when a second galera::site hides entries of the same cluster' do
+    node_data['galera::site'] = site.slice('cluster', 'monitors')
+    expect(warnings).to match([/hides .*client_tls/])
+    node_data['galera::site']['cluster'] = 'staging'
+    expect(warnings).to eq([])
+  end
+
+  { 'event_scheduler: OFF' => /write 'OFF' with the quotes/, 'default_time_zone: +01:00' => /write '\+01:00'/,
+    'default-time-zone: -03:30' => /write '-03:30'/, 'query_cache_type: ON' => /write 'ON'/,
+    'report_password: ENC[PKCS7,AA==]' => /report_password was not decrypted/ }.each do |line, error|
+    it "refuses #{line}" do
+      site['override_options']['mysqld'] = YAML.safe_load(line)
+      expect { catalog('include galera::member') }.to raise_error(error)
+    end
+  end
+
+  it 'declares a cluster and a backup by classes and data, and hides their secrets' do
+    node_data.update('galera::orchestrator::postgresql' => { 'hosts' => ['pg'] },
+                     'galera::orchestrator::postgresql_password' => 'hush-pg',
+                     'galera::backups::instances' => { 'hourly' => { 'key' => 'hush-own' } })
+    found = catalog('include galera::clusters, galera::backups')
+    expect(found.resource('Galera::Cluster[cluster_1]')[:cluster_size]).to eq(3)
+    expect(found.resource('Galera_backup[hourly]')[:key]).to eq('hush-own')
+    open = found.resources.map { |one| one.to_hash.reject { |name, _| one.sensitive_parameters.include?(name) } }
+    expect(open.inspect).not_to include('hush')
+  end
+
+  it "takes a replica's key from Hiera as plain text, and a null as no secret" do
+    node_data.update('galera::replica::key' => 'hush-own', 'galera::replica::s3_proxy' => nil,
+                     'galera::orchestrator::postgresql_password' => nil)
+    site['orchestrators'] = ['member.example.com']
+    backup = catalog('include galera::replica, galera::orchestrator').resource('Galera_backup[_replica]')
+    expect([backup[:key], backup[:s3_proxy], backup.sensitive_parameters]).to match(['hush-own', nil, include(:key)])
   end
 
   it 'names a missing and a misspelt entry, without a secret' do

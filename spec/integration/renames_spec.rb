@@ -29,7 +29,7 @@ RSpec.describe 'a member whose resource is renamed' do
     Certificates.write(path('ssl'), certname)
     stub_const('PuppetX::Plan::WatchCard::DIRECTORY', cards)
     allow(Puppet.run_mode).to receive(:agent?).and_return(true)
-    allow(PuppetX::Plan::Checker).to receive(:check)
+    allow(CompilerLibrary.checker).to receive(:check)
     store(old)
   end
 

@@ -181,7 +181,7 @@ RSpec.describe '--noop' do
     environment = Puppet::Node::Environment.create(:spec, [FIXTURE_MODULES])
     allow(Puppet).to receive(:lookup).and_call_original
     allow(Puppet).to receive(:lookup).with(:current_environment).and_return(environment)
-    allow_any_instance_of(PuppetX::Plan::Checker).to receive(:verdict).and_return(:good)
+    allow_any_instance_of(CompilerLibrary.checker).to receive(:verdict).and_return(:good)
   end
 
   def write(name, text)

@@ -23,6 +23,18 @@ RSpec.describe 'a replica in the status' do
     expect(table).not_to include('db4')
   end
 
+  it 'is still missed after a restart of the orchestrator, until an operator forgets it' do
+    restart = -> { @daemon.tap(&:halt).start }
+    cluster.see_replica(state: 'following', lag: 7, ready: true)
+    restart.call
+    expect(cluster.members.overview['replicas']).to match([include('name' => 'db4', 'ready' => false)])
+    route = "#{ReusableDaemon::CLUSTER}/replicas/db4/forget"
+    expect(@daemon.call('POST', route, @daemon.identity_of('db4'), '{}').code).to eq('403')
+    @daemon.post(route, {})
+    restart.call
+    expect(table).not_to include('db4')
+  end
+
   it "is a finding if the members' backup lacks `replicas`" do
     cluster.see_replica(state: 'following', lag: 7, ready: true)
     cluster.see_backup(archive: { replicas: false })

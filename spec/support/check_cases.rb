@@ -92,6 +92,7 @@ module CheckCases
     'rehearsal_failed' => lambda {
       see_backup(rehearsal: { results: { last: BackupFiles.result(Time.now.to_i, problem: 'differs') } })
     },
+    'backup_key_exposed' => -> { see_backup(backup: { exposed_key: 'was not decrypted' }) },
     'backup_failed' => -> { see_backup(backup: { error: ERROR }) },
     'backup_not_verified' => -> { see_backup(backup: { repository: { newest: BackupFiles.stored(Time.now.to_i) } }) },
     'expiry_failed' => -> { see_backup(backup: { remark: { code: 'expiry_failed', text: 'denied', next: 'allow' } }) },

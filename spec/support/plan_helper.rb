@@ -10,7 +10,7 @@ require 'puppet/test/test_helper'
 require 'tmpdir'
 require 'puppet_x/plan/loop'
 require 'puppet_x/plan/run'
-require 'puppet_x/plan/checker'
+require_relative 'compiler_library'
 require_relative 'fake_session'
 
 module PlanHelper

@@ -18,7 +18,7 @@ RSpec.shared_context "with a site's catalog" do
 
   before do
     Puppet[:log_level] = 'notice'
-    allow(PuppetX::Plan::Checker).to receive(:check)
+    allow(CompilerLibrary.checker).to receive(:check)
     allow(Puppet::Node::Facts).to receive(:new).and_wrap_original do |make, name, _|
       make.call(name, site_facts.dup)
     end

@@ -64,6 +64,15 @@ module Lab
       @machine.sync
     end
 
+    # Another environment with this release, and these files by path
+    def branch(name, release, files = {})
+      copy(name)
+      folder = File.join(@machine.disk, beside(name), 'modules/galera')
+      FileUtils.rm_rf(folder)
+      Shell.run('tar', '-xf', release.path, '--strip-components=1', '-C', *FileUtils.mkdir_p(folder))
+      files.each { |file, text| @machine.write(File.join(beside(name), file), text) }
+    end
+
     def remove(name)
       FileUtils.rm_rf(File.join(@machine.disk, beside(name)))
     end

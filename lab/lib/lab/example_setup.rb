@@ -8,6 +8,12 @@ module Lab
   # store, which a SavedCluster can copy. The scenario `production` has the standby and PostgreSQL. Its database
   # machines have a SiteHistory.
   class ExampleSetup < ProductionSetup
+    # Release 0.6.0 fails its transfers with that history.
+    def initialize(platforms, history: true)
+      super(platforms)
+      @history = history
+    end
+
     def declare(environment, settings: {})
       @settings = settings
       files = Environment.production_example
@@ -17,17 +23,20 @@ module Lab
       first_level = { 'secrets::backup_key' => BACKUP['key'], 'galera::member::wait' => RUN_SECONDS,
                       'galera::site' => site }
       manifest = files.fetch('manifests/site.pp').gsub(/^ *postgresql\w* *=>.*\n/, '')
+      manifest.sub!(/galera::haproxy .*:/) { |start| "#{start} read_bind => '#{READ_BIND}'" }
       environment.write_files(files.merge('manifests/site.pp' => manifest, 'data/secrets.yaml' => first_level.to_yaml))
     end
 
     def workload(random)
-      SiteHistory.start_job(servers.first)
+      SiteHistory.start_job(servers.first) if @history
       super
     end
 
     private
 
     def furnish
+      return super unless @history
+
       SiteHistory.give(replica, job: false)
       Shell.in_parallel(servers) { |machine| SiteHistory.give(machine, job: true) }
       super

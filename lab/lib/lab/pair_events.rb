@@ -29,10 +29,10 @@ module Lab
         fail_members(:cut, *setup.servers)
       end
 
+      # It follows the writer, while the other members answer at once.
       def peak_of_load
         limit_threads(16)
-        targets = [setup.clients[:proxy], subject.address, third.address]
-        OutsideClient.peak(targets, ca: setup.clients[:ca]) { sleep PEAK_SECONDS }
+        OutsideClient.peak([setup.clients[:proxy]], ca: setup.clients[:ca]) { sleep PEAK_SECONDS }
         limit_threads('DEFAULT')
       end
 

@@ -12,6 +12,8 @@ module Lab
     # With the appliers of release 0.5.0, the workload would fail every pair.
     SETTINGS = { 'wsrep_slave_threads' => 1, 'thread_handling' => 'pool-of-threads' }.freeze
     CLIENTS_PER_PROXY = 3
+    PORTS = [3306, 3307].freeze
+    READ_BIND = "0.0.0.0:#{PORTS.last}"
     READY_SECONDS = 300
     RUN_SECONDS = 30
 
@@ -35,7 +37,8 @@ module Lab
 
     def clients
       pools = proxy_names.product([*1..CLIENTS_PER_PROXY])
-      sessions = proxy_names.map { |name| [name, Settings.address(name)] } + ['direct'].product(servers.map(&:address))
+      sessions = proxy_names.product(PORTS).map { |name, port| ["#{name}:#{port}", Settings.address(name), port] }
+      sessions += servers.map { |machine| ['direct', machine.address, 3306] }
       super.merge(ca: "#{authority}.pem", sessions: sessions,
                   pools: pools.to_h { |pool| [pool.join('/'), Settings.address(pool.first)] })
     end
@@ -53,7 +56,8 @@ module Lab
       @settings = SETTINGS.merge(settings)
       member = { 'wait' => RUN_SECONDS, 'client_tls' => SiteCertificate::PARAMETER,
                  'override_options' => { 'mysqld' => @settings } }
-      environment.write(ProxyHost::VALUES.merge('member_parameters' => member, 'backups' => { 'nightly' => BACKUP }))
+      environment.write(ProxyHost::VALUES.merge('member_parameters' => member, 'backups' => { 'nightly' => BACKUP },
+                                                'proxy_parameters' => { 'read_bind' => READ_BIND }))
     end
 
     # Earlier changes stay, since taking one back would be a second event.

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../../puppet_x/galera/system/parameters'
-require_relative '../../puppet_x/galera/resources/type_mixins'
+require_relative '../../puppet_x/galera/system/parameters' unless Puppet.run_mode.server?
+require_relative '../../puppet_x/galera/resources/type_mixins' unless Puppet.run_mode.server?
 
 Puppet::Type.newtype(:db_snapshot_install) do
   @doc = <<~DOC
@@ -143,5 +143,7 @@ Puppet::Type.newtype(:db_snapshot_install) do
 
   autorequire(:file) { [self[:source], self[:datadir], *datadirs_of_host.values].grep(String) }
 end
+
+return if Puppet.run_mode.server?
 
 PuppetX::Galera::TypeMixins.add_to(:db_snapshot_install, provider_data: true)

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../puppet_x/galera/system/parameters'
+require_relative '../../puppet_x/galera/system/parameters' unless Puppet.run_mode.server?
 
 Puppet::Type.newtype(:db_snapshot_leftover) do
   @doc = <<~DOC

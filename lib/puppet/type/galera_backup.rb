@@ -5,8 +5,8 @@ Puppet::Type.newtype(:galera_backup) do
   @doc = <<~DOC
     @summary Writes the settings and secrets of a `galera::backup` for its systemd units.
 
-    It checks the schedule and the key first. It never contacts the repository or the database server, so an agent run
-    does not wait for either.
+    It checks the schedule and the key first. It contacts the repository only to test a changed or suspect key, and
+    never the database server.
 
     @api private
   DOC

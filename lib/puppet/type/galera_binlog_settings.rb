@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'puppet/parameter/boolean'
-require_relative '../../puppet_x/galera/system/parameters'
+require_relative '../../puppet_x/galera/system/parameters' unless Puppet.run_mode.server?
 
 Puppet::Type.newtype(:galera_binlog_settings) do
   @doc = <<~DOC

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../../puppet_x/galera/system/parameters'
-require_relative '../../puppet_x/galera/resources/type_mixins'
+require_relative '../../puppet_x/galera/system/parameters' unless Puppet.run_mode.server?
+require_relative '../../puppet_x/galera/resources/type_mixins' unless Puppet.run_mode.server?
 
 Puppet::Type.newtype(:galera_certificate) do
   @doc = <<~DOC
@@ -76,5 +76,7 @@ Puppet::Type.newtype(:galera_certificate) do
     end
   end
 end
+
+return if Puppet.run_mode.server?
 
 PuppetX::Galera::TypeMixins.add_to(:galera_certificate, provider_data: true)

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../../puppet_x/galera/system/parameters'
-require_relative '../../puppet_x/galera/resources/type_mixins'
+require_relative '../../puppet_x/galera/system/parameters' unless Puppet.run_mode.server?
+require_relative '../../puppet_x/galera/resources/type_mixins' unless Puppet.run_mode.server?
 
 Puppet::Type.newtype(:galera_client_certificate) do
   @doc = <<~DOC
@@ -63,5 +63,7 @@ Puppet::Type.newtype(:galera_client_certificate) do
     %i[certificate key path].each { |name| PuppetX::Galera::Parameters.check_absolute_path(name.to_s, self[name]) }
   end
 end
+
+return if Puppet.run_mode.server?
 
 PuppetX::Galera::TypeMixins.add_to(:galera_client_certificate, applied_once: true, provider_data: true)

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../puppet_x/galera/resources/type_mixins'
+require_relative '../../puppet_x/galera/resources/type_mixins' unless Puppet.run_mode.server?
 
 Puppet::Type.newtype(:galera_refusal) do
   @doc = <<~DOC
@@ -41,5 +41,7 @@ Puppet::Type.newtype(:galera_refusal) do
     raise Puppet::Error, 'galera_refusal needs reasons: what is refused, and why' if Array(self[:reasons]).empty?
   end
 end
+
+return if Puppet.run_mode.server?
 
 PuppetX::Galera::TypeMixins.add_to(:galera_refusal, applied_once: true)

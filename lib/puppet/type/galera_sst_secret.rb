@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../../puppet_x/galera/system/parameters'
-require_relative '../../puppet_x/galera/resources/type_mixins'
+require_relative '../../puppet_x/galera/system/parameters' unless Puppet.run_mode.server?
+require_relative '../../puppet_x/galera/resources/type_mixins' unless Puppet.run_mode.server?
 
 Puppet::Type.newtype(:galera_sst_secret) do
   @doc = <<~DOC
@@ -83,5 +83,7 @@ Puppet::Type.newtype(:galera_sst_secret) do
     raise Puppet::Error, 'galera_sst_secret needs path: the file that MariaDB reads' if self[:path].nil?
   end
 end
+
+return if Puppet.run_mode.server?
 
 PuppetX::Galera::TypeMixins.add_to(:galera_sst_secret, provider_data: true)

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../../puppet_x/galera/system/parameters'
-require_relative '../../puppet_x/galera/resources/type_mixins'
+require_relative '../../puppet_x/galera/system/parameters' unless Puppet.run_mode.server?
+require_relative '../../puppet_x/galera/resources/type_mixins' unless Puppet.run_mode.server?
 
 Puppet::Type.newtype(:galera_stop) do
   @doc = <<~DOC
@@ -66,5 +66,7 @@ Puppet::Type.newtype(:galera_stop) do
     end
   end
 end
+
+return if Puppet.run_mode.server?
 
 PuppetX::Galera::TypeMixins.add_to(:galera_stop, applied_once: true, provider_data: true)

@@ -9,7 +9,6 @@ module PuppetX
     # in these texts leads to, as far as it goes. Runs on the Puppet Server (under JRuby) while it compiles a catalog.
     #
     # A bundle is kept until one of its files, or a folder in which a name could be found, has changed.
-    # (No constants: a Puppet Server loads this file once for each environment.)
     class Bundler
       class UnknownPlan < Puppet::Error; end
 

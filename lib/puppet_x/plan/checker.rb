@@ -9,7 +9,6 @@ module PuppetX
     # Has a bundle checked by `planctl`, so that a mistake in a plan stops the compilation and not the members. When the
     # check breaks off, the catalog is refused, too. Only where no planctl runs at all is it compiled unchecked, with a
     # warning: agents and orchestrator check a plan once more before they run it.
-    # (No constants: a Puppet Server loads this file once for each environment.)
     class Checker
       # The message says why.
       class Refused < Puppet::Error; end
@@ -22,10 +21,10 @@ module PuppetX
         # +folder+: where to look for planctl before the PATH. +modules+ of the environment, {name => folder}: their
         # resource types are those that the plan can request.
         def check(bundle, folder, modules = {})
-          digest = bundle['digest']
-          known = @lock.synchronize { @verdicts[digest] }
+          key = [bundle['digest'], folder]
+          known = @lock.synchronize { @verdicts[key] }
           verdict = [nil, :unchecked].include?(known) ? new(folder, modules).verdict(bundle) : known
-          @lock.synchronize { @verdicts[digest] = verdict }
+          @lock.synchronize { @verdicts[key] = verdict }
           raise Refused, verdict if verdict.is_a?(String)
 
           Puppet.warning(unchecked(bundle, folder)) if verdict == :unchecked && known.nil?

@@ -6,7 +6,6 @@ module PuppetX
   module Plan
     # Removes the comments from the text of a plan or a type. It finds strings, heredocs and patterns as
     # native/syntax/lexer.cc does, which Puppet Server cannot load.
-    # (No constants: a Puppet Server loads this file once for each environment.)
     class Comments
       def self.strip(text)
         new(text).strip

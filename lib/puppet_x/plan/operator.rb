@@ -125,6 +125,10 @@ module PuppetX
         post("#{path_of(title)}/replicas", { 'admission' => admission, 'status' => status }.compact)
       end
 
+      def forget_replica(title, certname)
+        post("#{path_of(title)}/replicas/#{URI.encode_www_form_component(certname)}/forget", {})
+      end
+
       # How a cluster is, as soon as anything differs from revision +since+, or after +wait_ms+; with the revision.
       def news(title, since, wait_ms)
         all = get("/plan/v1/overview?#{since && "since=#{since}&"}wait_ms=#{wait_ms}", wait: wait_ms / 1000.0)

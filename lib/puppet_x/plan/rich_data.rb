@@ -7,7 +7,6 @@ module PuppetX
     # Values as JSON and back, in the form that the engine reads and writes: Puppet's rich data, and for a resource or a
     # reference to one {"__ptype": "Resource", "type": …, "title": …, "parameters": {…} or null}.
     # Sensitive values are in the clear in that JSON: it goes to the engine, never to a log.
-    # (No constants: a Puppet Server loads this file once for each environment.)
     module RichData
       module_function
 

@@ -148,6 +148,11 @@ Response replica_report(const Call& call) {
   return error ? error_response(call.service, *error) : json_response(boost::json::object{});
 }
 
+Response forget_replica(const Call& call) {
+  const auto error = call.service.forget_replica(call.segments.front(), call.segments.back(), call.now);
+  return error ? error_response(call.service, *error) : json_response(boost::json::object{});
+}
+
 // How a cluster is now.
 Response overview(const Call& call) {
   const auto age = report_age(call);
@@ -263,6 +268,7 @@ constexpr auto kRoutes = std::to_array<Route>({
     {"POST", "/plan/v1/clusters/{}/dead-letters/{}/retry", Access::keepers, retry},
     {"POST", "/plan/v1/clusters/{}/inputs/{}", Access::keepers, order},
     {"POST", "/plan/v1/clusters/{}/replicas", Access::anybody, replica_report},
+    {"POST", "/plan/v1/clusters/{}/replicas/{}/forget", Access::keepers, forget_replica},
 });
 
 bool needs_store(const Route& route) { return route.path.starts_with("/plan/v1/") && route.answer != orchestrators; }

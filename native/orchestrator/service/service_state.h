@@ -93,6 +93,8 @@ struct Service::State {
   void follow_changes(Process& process, const Told& told, const std::string& ages, Instant now);
   void follow_members(Process& process, const boost::json::value& answer, Instant now);
   void tell(Process& process);                                    // its time line has something to store
+  void update_replica(Process& process, const std::string& certname, const boost::json::object* status, Instant now);   // null: it leaves
+  [[nodiscard]] static boost::json::array replica_reports(const Process& process, Instant now);
 
   // Above that of any time before, also of another life of the daemon.
   [[nodiscard]] std::uint64_t revision_after(std::uint64_t revision) const {

@@ -81,6 +81,21 @@ TEST(Timeline, MembersNeverPushOutACommandAndTheStoreStaysSmall) {
   EXPECT_EQ(events.back().at("person"), "ann");
 }
 
+TEST(Timeline, KeepsAPinnedEntryAcrossARestartHoweverManyFollow) {
+  Timeline timeline;
+  timeline.pin({"db4", "r", "replica"}, "came", at(0));
+  timeline.pin({"db5", "r", "replica"}, "came", at(0));
+  timeline.unpin({"db5", "r", "replica"}, "left", at(0));
+  for (int i = 1; i <= 2500; ++i) timeline.follow(kDb1, std::to_string(i), at(300 * i));
+  Transaction transaction;
+  timeline.stage("p", transaction);
+  Timeline restarted;
+  for (const auto& row : transaction.events) ASSERT_TRUE(restarted.restore(row).ok());
+  ASSERT_THAT(restarted.pinned(), SizeIs(1));
+  EXPECT_EQ(restarted.pinned().begin()->first.certname, "db4");
+  EXPECT_THAT(restarted.describe(), SizeIs(1000));
+}
+
 TEST(Timeline, ClipsTextsBetweenCharacters) {
   Timeline timeline;
   std::string text(499, 'x');

@@ -49,6 +49,15 @@ class Client {
   Descriptor socket_;
 };
 
+TEST(HealthServer, ListensOnlyOnItsAddress) {
+  const auto ask = [](const HealthServer::Request&) { return Availability{}; };
+  const auto first = HealthServer::listen(0, ask, "127.0.0.2");
+  ASSERT_TRUE(first.ok());
+  EXPECT_TRUE(HealthServer::listen((*first)->port(), ask, "127.0.0.3").ok());
+  EXPECT_FALSE(HealthServer::listen((*first)->port(), ask, "127.0.0.2").ok());
+  EXPECT_THAT(HealthServer::listen(0, ask, "db1").error().message, HasSubstr("not an IP address"));
+}
+
 class HealthServerTest : public testing::Test {
  protected:
   [[nodiscard]] std::string ask(const std::string& request) const {

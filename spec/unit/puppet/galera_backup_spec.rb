@@ -50,6 +50,9 @@ RSpec.describe Puppet::Type.type(:galera_backup) do
   {
     { settings: { 'schedule' => 'every night' } } => /the schedule 'every night' is invalid .*; use a calendar event/,
     { settings: { 'schedule' => '2030-01-01' } } => /it does not repeat/,
+    { key: 'Sensitive [value redacted]' } => /the key is the text that Puppet shows .* use alias/,
+    { key: 'ENC[PKCS7,MIIBeQYJKoZI==]' } => /the key was not decrypted/,
+    { sftp_private_key: "ENC[PKCS7,MIIB\n  eQ==]\n" } => /sftp_private_key was not decrypted/,
     { key: 'short' } => /fewer than 16 characters/,
     { key: "the first of two lines\nthe second" } => /key is not one line/
   }.each do |wrong, message|

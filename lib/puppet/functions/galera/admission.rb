@@ -1,7 +1,5 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/plan/admission'
-
 # Signs the permission of a node to join a cluster, with the Puppet key of the server that compiles its catalog. The
 # orchestrator rejects nodes without it; a certificate of the CA is not enough.
 #
@@ -25,21 +23,15 @@ Puppet::Functions.create_function(:'galera::admission', Puppet::Functions::Inter
     return without('the node is not authenticated', resource) unless trusted['authenticated']
 
     process = { 'certname' => trusted['certname'], 'cluster' => cluster, 'resource' => resource }
-    PuppetX::Plan::Admission.sign_by(signer, process)
+    call_function('galera::library', 'plan/admission').sign_by(signer, process)
   rescue SystemCallError, ArgumentError => e
     without("#{Puppet[:certname]} has no key and certificate to sign it with (#{e.message})", resource)
   end
 
   # With the compiler's own key and certificate.
   def signer
-    files = [File.read(Puppet[:hostprivkey]), File.read(Puppet[:hostcert])]
-    if Puppet::Util::Platform.jruby_fips?
-      require_relative '../../../puppet_x/plan/java_signer'
-      PuppetX::Plan::JavaSigner.read(*files)
-    else
-      require_relative '../../../puppet_x/plan/openssl_signer'
-      PuppetX::Plan::OpensslSigner.read(*files)
-    end
+    library = Puppet::Util::Platform.jruby_fips? ? 'plan/java_signer' : 'plan/openssl_signer'
+    call_function('galera::library', library).read(File.read(Puppet[:hostprivkey]), File.read(Puppet[:hostcert]))
   end
 
   def without(why, resource)

@@ -12,10 +12,36 @@ Puppet::Functions.create_function(:'galera::check_repository', Puppet::Functions
   end
 
   def check_repository(scope, caller_name)
-    missing = { 'key' => scope['key'] }.merge(needed(scope)).select { |_, value| value.nil? }.keys
-    return if missing.empty?
+    missing = { 'key' => scope['key'] }.merge(needed(scope)).reject { |_, value| plain(value) }.keys
+    return check_folder(scope, caller_name) if missing.empty?
 
-    raise ArgumentError, "#{caller_name} with the repository #{scope['repository']} needs #{missing.join(', ')}"
+    raise ArgumentError,
+          "#{caller_name} with the repository #{scope['repository']} needs #{missing.join(', ')}#{hint(scope)}"
+  end
+
+  # Hiera makes a null Sensitive, too.
+  def plain(value)
+    value.respond_to?(:unwrap) ? value.unwrap : value
+  end
+
+  def hint(scope)
+    title = call_function_with_scope(scope, 'galera::site', 'cluster', scope['cluster'])
+    return if title == scope['cluster']
+
+    ". The secrets of galera::site are for cluster '#{title}'; to share one, pass it as key => galera::site('key')"
+  end
+
+  # Without `url`, the credentials of a remote storage would go unused, and the backups to the member's own disk.
+  def check_folder(scope, caller_name)
+    site = ->(name) { call_function_with_scope(scope, 'galera::site', name) }
+    is_given = scope.resource.parameters[:repository]&.line || site.call('repository')
+    return if is_given || scope['repository'] != '/var/backups/galera'
+
+    name = %w[s3_secret_access_key sftp_private_key sftp_password].find { |one| plain(scope[one] || site.call(one)) }
+    return unless name
+
+    raise ArgumentError, "#{caller_name} has #{name}, but would use the local folder #{scope['repository']}. Set its " \
+                         "repository, or 'url' in that of galera::site, such as 's3://bucket/prefix'"
   end
 
   def needed(scope)
@@ -23,7 +49,7 @@ Puppet::Functions.create_function(:'galera::check_repository', Puppet::Functions
     when /\As3:/ then %w[s3_endpoint s3_access_key_id s3_secret_access_key].to_h { |name| [name, scope[name]] }
     when /\Asftp:/
       { 'sftp_host_keys' => call_function('galera::host_keys', scope['sftp_host_keys']).first,
-        'sftp_private_key or sftp_password' => scope['sftp_private_key'] || scope['sftp_password'] }
+        'sftp_private_key or sftp_password' => plain(scope['sftp_private_key']) || scope['sftp_password'] }
     else {}
     end
   end

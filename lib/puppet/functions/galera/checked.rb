@@ -1,7 +1,5 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/resources/parameter_forms'
-
 # Checks a parameter of the calling class or defined type. Its error shows a valid value, where that of a data type
 # would show a regular expression.
 #
@@ -17,7 +15,7 @@ Puppet::Functions.create_function(:'galera::checked', Puppet::Functions::Interna
   end
 
   def checked(scope, kind, name)
-    forms = PuppetX::Galera::ParameterForms
+    forms = call_function('galera::library', 'galera/resources/parameter_forms')
     type, wanted = forms::KINDS.fetch(kind)
     given = name.split('.').reduce(scope) { |holder, key| holder[key] }
     value = forms.normalize(kind, given)

@@ -18,9 +18,19 @@ Puppet::Functions.create_function(:'galera::checked_options') do
     types = Puppet::Pops::Types
     wanted = types::TypeParser.singleton.parse('Galera::Override_options', loader)
     types::TypeAsserter.assert_instance_of("parameter 'override_options'", wanted, map_deferred(options) { '' })
+    options.each_value { |settings| settings.each { |name, value| check_text(name, value) } }
     map_deferred(options) do |setting, value|
       types::PSensitiveType::Sensitive.new(types::TypeFactory.deferred.create('galera::option_value', [setting, value]))
     end
+  end
+
+  def check_text(name, value)
+    placeholder = call_function('galera::library', 'galera/system/placeholder')
+    [value].flatten.each { |one| placeholder.refuse("override_options: #{name}", one) }
+    meant = call_function('galera::library', 'galera/resources/yaml_values').meant(name, value) or return
+
+    raise ArgumentError, "override_options: MariaDB refuses #{value} for #{name}. YAML may have converted it: " \
+                         "write '#{meant}' with the quotes"
   end
 
   def map_deferred(options)

@@ -15,6 +15,7 @@ Puppet::Functions.create_function(:'galera::option_value') do
 
   def option_value(setting, value)
     value = value.unwrap while value.respond_to?(:unwrap)
+    call_function('galera::library', 'galera/system/placeholder').refuse("override_options: #{setting}", value)
     text = value.to_s.chomp if [String, Numeric, TrueClass, FalseClass].any? { |kind| value.is_a?(kind) }
     return text if text && !text.match?(/[\n\0]/)
 

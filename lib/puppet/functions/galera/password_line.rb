@@ -15,6 +15,7 @@ Puppet::Functions.create_function(:'galera::password_line') do
 
   def password_line(parameter, value)
     value = value.unwrap while value.respond_to?(:unwrap)
+    call_function('galera::library', 'galera/system/placeholder').refuse(parameter, value)
     line = value[/\A([^\r\n]+)[\r\n]*\z/, 1] if value.is_a?(String)
     line or raise Puppet::Error, "#{parameter} must be one line of text, and not empty"
   end

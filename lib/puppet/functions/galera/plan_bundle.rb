@@ -1,8 +1,5 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/plan/bundler'
-require_relative '../../../puppet_x/plan/checker'
-
 # Returns a plan with everything that it uses (other plans and type aliases) as source text, from the module path of the
 # environment. The catalog contains it, so every process runs the version with which its catalog was compiled.
 #
@@ -21,8 +18,9 @@ Puppet::Functions.create_function(:'galera::plan_bundle', Puppet::Functions::Int
   def plan_bundle(scope, plan)
     call_function('galera::require_release')
     modules = scope.environment.modules.to_h { |mod| [mod.name, mod.path] }
-    bundle = PuppetX::Plan::Bundler.bundle(plan, modules)
-    PuppetX::Plan::Checker.check(bundle, File.join(modules.fetch('galera', ''), 'files', 'bin'), modules)
+    bundle = call_function('galera::library', 'plan/bundler').bundle(plan, modules)
+    programs = File.join(modules.fetch('galera', ''), 'files', 'bin')
+    call_function('galera::library', 'plan/checker').check(bundle, programs, modules)
     bundle
   end
 end

@@ -1,13 +1,11 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/galera/resources/shared_resources'
-
 # Declares a resource unless the site declares it, too, before or after this call. References with this title then find
 # the site's resource. The compilation fails if its `ensure` contradicts the one given here.
 #
 # @api private
 Puppet::Functions.create_function(:'galera::shared_resource', Puppet::Functions::InternalFunction) do
-  # @param type The resource type. A file must be a directory.
+  # @param type The resource type. The module can do without a regular file, but needs a directory.
   # @param title The title, which is also the resource's name.
   # @param attributes The attributes, including `ensure`. None of the others is added to the site's resource.
   # @return [Undef]
@@ -20,7 +18,8 @@ Puppet::Functions.create_function(:'galera::shared_resource', Puppet::Functions:
   end
 
   def shared_resource(scope, type, title, attributes)
-    PuppetX::Galera::SharedResources.of(scope.compiler).share(type, title, attributes.fetch('ensure')) do
+    shared = call_function('galera::library', 'galera/resources/shared_resources').of(scope.compiler)
+    shared.share(type, title, attributes.fetch('ensure')) do
       call_function_with_scope(scope, 'create_resources', type, { title => attributes })
     end
     nil

@@ -1,7 +1,5 @@
 # frozen_string_literal: true
 
-require_relative '../../../puppet_x/plan/rich_data'
-
 # Writes a value as JSON, the way the plan engine reads it: other types use Puppet's rich data format.
 Puppet::Functions.create_function(:'galera::to_json') do
   # @param value The value. A `Sensitive` one is written in clear text, so keep the result out of logs.
@@ -14,6 +12,6 @@ Puppet::Functions.create_function(:'galera::to_json') do
   end
 
   def to_json(value)
-    PuppetX::Plan::RichData.dump(value)
+    call_function('galera::library', 'plan/rich_data').dump(value)
   end
 end

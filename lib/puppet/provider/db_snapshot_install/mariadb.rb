@@ -1,5 +1,9 @@
 # frozen_string_literal: true
 
+Puppet::Type.type(:db_snapshot_install).providify
+# All environments of a Puppet Server would share what this file loads.
+return if Puppet.run_mode.server?
+
 require 'puppet/agent'
 require_relative '../../../puppet_x/galera/member/member_state'
 require_relative '../../../puppet_x/galera/member/next_datadir'

@@ -1,5 +1,9 @@
 # frozen_string_literal: true
 
+Puppet::Type.type(:db_snapshot_leftover).providify
+# All environments of a Puppet Server would share what this file loads.
+return if Puppet.run_mode.server?
+
 require_relative '../../../puppet_x/galera/member/member_state'
 
 Puppet::Type.type(:db_snapshot_leftover).provide(:mariadb) do

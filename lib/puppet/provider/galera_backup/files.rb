@@ -1,7 +1,10 @@
 # frozen_string_literal: true
 
+Puppet::Type.type(:galera_backup).providify
+# All environments of a Puppet Server would share what this file loads.
+return if Puppet.run_mode.server?
+
 require_relative '../../../puppet_x/galera/backup/declaration'
-require_relative '../../../puppet_x/galera/backup/location'
 require_relative '../../../puppet_x/plan/deferred_values'
 
 # @api private
@@ -74,7 +77,6 @@ Puppet::Type.type(:galera_backup).provide(:files) do
   end
 
   def place(backup)
-    settings = backup[:settings]
-    [settings['s3_endpoint'], PuppetX::Galera::Backup::Location.new(*settings.values_at('repository', 'cluster')).to_s]
+    PuppetX::Galera::Backup::Config.new(backup[:settings]).place
   end
 end

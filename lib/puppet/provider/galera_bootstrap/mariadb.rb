@@ -1,5 +1,9 @@
 # frozen_string_literal: true
 
+Puppet::Type.type(:galera_bootstrap).providify
+# All environments of a Puppet Server would share what this file loads.
+return if Puppet.run_mode.server?
+
 require_relative '../../../puppet_x/galera/member/first_start'
 require_relative '../../../puppet_x/galera/resources/machine'
 require_relative '../../../puppet_x/galera/member/outside'

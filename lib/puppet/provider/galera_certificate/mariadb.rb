@@ -1,5 +1,9 @@
 # frozen_string_literal: true
 
+Puppet::Type.type(:galera_certificate).providify
+# All environments of a Puppet Server would share what this file loads.
+return if Puppet.run_mode.server?
+
 require 'securerandom'
 require_relative '../../../puppet_x/galera/mariadb/unit'
 require_relative '../../../puppet_x/galera/system/command'

@@ -1,5 +1,9 @@
 # frozen_string_literal: true
 
+Puppet::Type.type(:galera_client_certificate).providify
+# All environments of a Puppet Server would share what this file loads.
+return if Puppet.run_mode.server?
+
 require 'fileutils'
 require_relative '../../../puppet_x/galera/mariadb/option'
 require_relative '../../../puppet_x/galera/mariadb/server'

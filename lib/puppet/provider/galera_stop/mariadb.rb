@@ -1,5 +1,9 @@
 # frozen_string_literal: true
 
+Puppet::Type.type(:galera_stop).providify
+# All environments of a Puppet Server would share what this file loads.
+return if Puppet.run_mode.server?
+
 require_relative '../../../puppet_x/galera/resources/planned_act'
 require_relative '../../../puppet_x/galera/drain/write_pause'
 require_relative '../../../puppet_x/galera/backup/last_writes'

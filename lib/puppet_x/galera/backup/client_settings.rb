@@ -1,5 +1,7 @@
 # frozen_string_literal: true
 
+require_relative 'replay_settings'
+
 module PuppetX
   module Galera
     module Backup
@@ -9,7 +11,7 @@ module PuppetX
         INHERITED = %w[group_concat_max_len innodb_lock_wait_timeout interactive_timeout local_infile lock_wait_timeout
                        log_bin_trust_function_creators max_allowed_packet max_connections max_heap_table_size
                        max_prepared_stmt_count net_read_timeout net_write_timeout sql_mode time_zone tx_isolation
-                       wait_timeout].freeze
+                       wait_timeout].concat(ReplaySettings::DYNAMIC).freeze
         # These need a restart, or depend on others.
         COMPARED = %w[autocommit character_set_server collation_server require_secure_transport
                       skip_name_resolve].freeze

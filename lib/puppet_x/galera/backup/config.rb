@@ -2,6 +2,7 @@
 
 require 'json'
 require_relative 'error'
+require_relative 'location'
 
 module PuppetX
   module Galera
@@ -67,6 +68,11 @@ module PuppetX
            upload_rate rehearse_every agent_statedir s3_endpoint s3_region s3_access_key_id s3_secret_access_key
            s3_session_token s3_proxy rclone_options sftp_host_keys sftp_private_key sftp_password].each do |field|
           define_method(field) { @values[field] }
+        end
+
+        # Equal for two that have the same repository
+        def place
+          [(s3_endpoint if repository.start_with?('s3:')), Location.new(repository, cluster).to_s]
         end
 
         def fenced?

@@ -7,6 +7,7 @@ require_relative '../member/program'
 require_relative '../system/durable'
 require_relative '../system/owned_file'
 require_relative 'config'
+require_relative 'key_check'
 require_relative 'rclone_options'
 require_relative 'schedule'
 require_relative 'status'
@@ -41,9 +42,10 @@ module PuppetX
         def write(settings)
           values = checked(settings)
           RcloneOptions.new(values.fetch('rclone_options', {})).check
+          KeyCheck.new(Config.new(values), present).call
           FileUtils.mkdir_p(Config::DIRECTORY, mode: 0o700)
           launcher_file.write(launcher)
-          @status.declare(status_fields(values)) unless values.key?('replica')
+          @status.declare(status_fields(values).merge(renaming(values))) unless values.key?('replica')
           config_file.write(JSON.pretty_generate(values, ascii_only: true))
         end
 
@@ -64,8 +66,33 @@ module PuppetX
             raise Error.new("the key has fewer than #{SHORTEST_KEY} characters", "make one with 'openssl rand -hex 32'")
           end
 
+          check_placeholders(values)
           check_proxy(values['s3_proxy'])
           { 'name' => @name, 'max_age' => max_age }.merge(values)
+        end
+
+        def present
+          Config.load(@name) if exist?
+        rescue Error => e
+          Puppet.notice("replacing the settings: #{e.text}")
+          nil
+        end
+
+        # A cluster with a new title begins a new folder of the repository.
+        def renaming(values)
+          former = present
+          return {} unless former && former.repository == values['repository'] && former.cluster != values['cluster']
+
+          Puppet.warning("galera::backup '#{@name}' now writes to the folder #{values['cluster']}. " \
+                         "The earlier backups stay in #{former.place.last}: " \
+                         "see 'puppet galera backups #{@name} --from #{former.cluster}'")
+          { 'former_cluster' => former.cluster }
+        end
+
+        # KeyCheck judges the key, since a repository may have such a key already.
+        def check_placeholders(values)
+          secrets = values.slice(*(ONE_LINE - ['key']), 'sftp_private_key').merge(values.fetch('rclone_options', {}))
+          secrets.each { |name, value| Placeholder.refuse(name, value) }
         end
 
         # rclone would connect directly if it could not parse the URL.
@@ -84,7 +111,7 @@ module PuppetX
 
         def status_fields(values)
           { 'max_age' => values['max_age'], 'verify' => values['verify'], 'archiving' => values['binlogs'],
-            'rehearse_every' => values['rehearse_every'] }
+            'rehearse_every' => values['rehearse_every'], 'exposed_key' => Placeholder.find(values['key'])&.first }
         end
 
         def config_file

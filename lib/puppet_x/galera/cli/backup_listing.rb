@@ -22,16 +22,27 @@ module PuppetX
         # Of one galera::backup, or of all. One repository that is away does not hide the others.
         def of(name, cluster: nil)
           configs = name || Config.names.size < 2 ? [Config.only(name)] : Config.all
-          repositories = configs.map do |config|
-            repository = Repository.new(config, cluster: cluster || config.cluster)
-            describe(repository)
-          rescue Error => e
-            raise if configs.one?
+          earlier = earlier_backups(configs) unless cluster
+          repositories = configs.map { |config| list(config, cluster, strict: configs.one? && !earlier) }
+          { 'repositories' => repositories, 'health' => repositories.any? { |one| one['error'] } ? 'unknown' : nil,
+            'said' => earlier }.compact
+        end
 
-            { 'name' => config.name, 'repository' => repository.location.to_s, 'error' => e.message }
+        def list(config, cluster, strict:)
+          repository = Repository.new(config, cluster: cluster || config.cluster)
+          describe(repository)
+        rescue Error => e
+          raise if strict
+
+          { 'name' => config.name, 'repository' => repository.location.to_s, 'error' => e.message }
+        end
+
+        def earlier_backups(configs)
+          texts = configs.filter_map do |config|
+            title = Status.new(config.name).read['former_cluster']
+            "'puppet galera backups #{config.name} --from #{title}' lists the backups from before the rename." if title
           end
-          { 'repositories' => repositories, 'health' => repositories.any? { |one| one['error'] } ? 'unknown' : nil }
-            .compact
+          texts.join("\n") if texts.any?
         end
 
         # +id+: of a backup, or 'newest' or 'latest'.
@@ -144,7 +155,8 @@ module PuppetX
           [*backup.values_at('id', 'time', 'seqno'), backup['size'] && Bytes.text(backup['size']),
            *backup.values_at('version', 'member'), backup['problem'] ? "unusable: #{backup['problem']}" : state]
         end
-        private_class_method :find, :describe, :spans, :verify_and_report, :writable?, :lines, :rehearsals, :row
+        private_class_method :list, :earlier_backups, :find, :describe, :spans, :verify_and_report, :writable?, :lines,
+                             :rehearsals, :row
       end
     end
   end

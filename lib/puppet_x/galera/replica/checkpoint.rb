@@ -16,7 +16,7 @@ module PuppetX
         def initialize(host)
           @host = host
           @database = host.database
-          @local_writes = LocalWrites.new(@database.files, @database.datadir)
+          @local_writes = LocalWrites.new(@database.files, @database.datadir, host.state)
         end
 
         # Returns the Bookmark, or nil if the server has none. Needs no repository.

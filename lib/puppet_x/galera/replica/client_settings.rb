@@ -36,11 +36,16 @@ module PuppetX
             session.query('BEGIN NOT ATOMIC DECLARE CONTINUE HANDLER FOR SQLEXCEPTION DO 0; ' \
                           "SET GLOBAL #{name} = #{Backup::ReplaySettings.literal(name, @members[name])}; END")
           end
-          options = values(session).slice(*names).transform_keys { |name| OPTIONS.fetch(name, name) }
+          options = values(session).slice(*names).transform_keys { |name| option(name) }
           @host.note_promotion('options' => options) unless @host['promotion']['options']
         end
 
         private
+
+        # Later releases of MariaDB drop some of the replay's settings.
+        def option(name)
+          Backup::ReplaySettings::DYNAMIC.include?(name) ? "loose_#{name}" : OPTIONS.fetch(name, name)
+        end
 
         def unset
           names = Backup::ClientSettings::INHERITED & @members.keys

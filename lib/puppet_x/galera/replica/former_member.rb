@@ -48,7 +48,9 @@ module PuppetX
         private
 
         def settings
-          Dir.glob(["#{@host.setting('option_directory')}/{70-galera-binlogs,80-galera}*.cnf",
+          directory = @host.setting('option_directory')
+          own = @host.config.replica.fetch('member_file', "#{directory}/80-galera.cnf")
+          Dir.glob(["#{directory}/70-galera-binlogs*.cnf", "#{own.delete_suffix('.cnf')}{,-sst}.cnf",
                     "#{File.dirname(@dropin)}/{zz-galera,60-galera-fence-*}.conf",
                     "/etc/needrestart/{conf.d/galera-member.conf,restart.d/#{@service}.service}"]) +
             (Backup::Config.names - [Host::CONFIG]).map { |name| Backup::Config.path(name) }

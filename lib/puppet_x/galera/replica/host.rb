@@ -19,6 +19,7 @@ module PuppetX
       #   doubt             why the data must be replaced, whether it is kept then, and whether it follows until then
       #   notes             what the logs lack, by the backup after which they do
       #   on_empty          see Backup::Logs::Omissions#notes
+      #   empty_drops       see EmptyDrops
       #   client_settings   those of the members, from the last backup that it has passed
       #   accepted_...      see Acceptance
       #   promotion         its server takes writes; with 'drill', the first site does not know

@@ -2,6 +2,7 @@
 
 require_relative '../backup/logs/binlog'
 require_relative '../backup/logs/statement_text'
+require_relative 'empty_drops'
 require_relative 'option_files'
 require_relative 'statement'
 
@@ -16,7 +17,8 @@ module PuppetX
         LEAST_BYTES = 300
 
         # +files+: the AccountFiles of the data's owner.
-        def initialize(files, datadir)
+        def initialize(files, datadir, state)
+          @empty_drops = EmptyDrops.new(state, datadir)
           @files = files
           @datadir = datadir
           @checked = {}
@@ -59,6 +61,7 @@ module PuppetX
           texts = []
           Backup::Logs::Binlog.new(file, details: true).each_group do |group|
             next if Statement.changes_nothing?(group) || HARMLESS.match?(group.query.to_s.b) || recovered?(group, file)
+            next if @empty_drops.include?(group, file)
 
             texts << Backup::Logs::StatementText.of_group(group)[0, 200]
             return texts unless Statement.keeps_rows?(texts.last)

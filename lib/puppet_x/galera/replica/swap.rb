@@ -31,7 +31,8 @@ module PuppetX
           Durable.unlink(Host::BARRIER)
           start
           old = journal['old']
-          @database.files.remove_directory(old) unless journal['keep'] || LocalWrites.new(@database.files, old).rows
+          keep = journal['keep'] || LocalWrites.new(@database.files, old, @host.state).rows
+          @database.files.remove_directory(old) unless keep
           conclude
         end
 

@@ -12,6 +12,7 @@ module PuppetX
         'delay' => ['Integer[0]', "0, or a duration with its unit, such as '90s' or '1h30m'"],
         'listen' => ["Variant[Galera::Address, Enum['0.0.0.0', '::']]",
                      "an address without a port, such as '192.0.2.4', or '0.0.0.0' for all"],
+        'ip' => ['Pattern[/\A(\d+(\.\d+){3}|\h*(:[\h.]*){2,7})\z/]', "an IP address, such as '192.0.2.4'"],
         'rate' => ['Pattern[/\A[1-9]\d*[KMG]\z/]', "a whole number of KB, MB or GB a second, such as '20MB'"],
         'memory' => ['Pattern[/\A[1-9](\d{2,}M|\d*G)\z/]',
                      "a whole number of MB or GB, at least 100 MB, such as '512MB' or '16GB'"],

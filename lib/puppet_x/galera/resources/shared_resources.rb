@@ -7,7 +7,6 @@ module PuppetX
     #
     # `defined()` only sees earlier declarations. Postponing ours would see all, but would change catalogs that rely on
     # it, for example through `ensure_packages`. So ours is declared at once, and removed if another one arrives.
-    # (No constants: a Puppet Server loads this file once for each environment.)
     class SharedResources
       # Extends one Puppet::Parser::Compiler, which compiles one catalog.
       module Hooks
@@ -40,7 +39,7 @@ module PuppetX
 
       # The block declares the module's resource. It is not called if the site has declared one.
       def share(type, title, needed_ensure)
-        @needs << [type, title, needed_ensure]
+        @needs << [type, title, needed_ensure] unless needed_ensure == 'file'
         existing = @catalog.resource(type, title)
         return adopt(existing, title) if existing
 

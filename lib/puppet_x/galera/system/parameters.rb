@@ -2,7 +2,7 @@
 
 module PuppetX
   module Galera
-    # Checks that several types share. Plain Ruby without constants: Puppet Server loads it once per environment.
+    # Checks that several types share.
     module Parameters
       module_function
 

@@ -1,0 +1,129 @@
+# frozen_string_literal: true
+
+require_relative '../example_setup'
+
+# Two releases of the module on one Puppet Server.
+module Lab
+  # What they need.
+  class Scenario
+    # The roles of the production site on the lab's four machines, by parameters as release 0.5.0 needs them
+    SITE_BY_PARAMETERS = <<~PUPPET
+      $store = { cluster => 'cluster_1', key => Sensitive('sixteen characters'), repository => '/mnt/backup' }
+      node /^puppet/ { galera::cluster { 'cluster_1': } }
+      node /^db1/ {
+        class { 'galera::member': cluster => 'cluster_1', client_tls => lookup('galera::site.client_tls') }
+        galera::backup { 'nightly': binlogs => true, replicas => true, fenced => true, keep_for => '1d', * => $store }
+      }
+      node /^db2/ { galera::haproxy { 'cluster_1': } }
+      node /^db3/ { class { 'galera::replica': delay => '1h', * => $store } }
+    PUPPET
+
+    private
+
+    # Without the admissions, which differ in each catalog
+    def catalog_of(machine, environment = 'production')
+      ssl = machine.disk + machine.platform.ssldir
+      name = machine.certname
+      host = "#{server.machine.certname}:8140"
+      text = Shell.run('nsenter', "--net=#{Network.namespace_path(machine.name)}", 'curl', '--silent', '--noproxy', '*',
+                       '--resolve', "#{host}:#{server.machine.address}", '--cacert', "#{ssl}/certs/ca.pem",
+                       '--cert', "#{ssl}/certs/#{name}.pem", '--key', "#{ssl}/private_keys/#{name}.pem",
+                       '--header', 'Accept: application/vnd.puppet.rich+json',
+                       "https://#{host}/puppet/v3/catalog/#{name}?environment=#{environment}")
+      catalog = JSON.parse(text.gsub(/"eyJ[\w.-]+"/, '"admission"'))
+      expect catalog['resources'], "no catalog for #{machine.name} in #{environment}: #{catalog['message']}"
+      catalog.slice('resources', 'edges')
+    end
+
+    # After a reload, the server has only the release of the first environment.
+    def expect_independent_catalogs(*environments)
+      found = environments.permutation.flat_map do |first, second|
+        server.machine.run('systemctl', 'reload', 'puppetserver')
+        [first, second, first].map do |name|
+          [name, [server.machine, *cluster.members].map do |one|
+                   catalog_of(one, name)
+                 end]
+        end
+      end
+      expect found.uniq.size == 2, "the catalogs depend on the order of #{environments.join(' and ')}"
+      note "#{found.sum do |_, catalogs|
+                catalogs.size
+              end} catalogs of #{environments.join(' and ')} do not depend on the order"
+    end
+
+    def production_on_four_machines
+      files = Environment.production_example.transform_values do |text|
+        text.sub('/^db\d+', '/^db1').sub('/^proxy\d+', '/^db2').gsub('proxy2.', 'db2.').gsub('replica.', 'db3.')
+      end
+      secrets = { 'secrets::postgresql_password' => POSTGRESQL_PASSWORD, 'secrets::backup_key' => BACKUP_KEY }
+      files.merge('data/secrets.yaml' => secrets.to_yaml)
+    end
+
+    def use_environment(machine, name)
+      machine.run(*machine.puppet, 'config', 'set', '--section=agent', 'environment', name)
+    end
+
+    def move_in_turn(machines, environment, workload)
+      machines.each do |machine|
+        use_environment(machine, environment)
+        expect_ok run_on([machine])
+        workload.wait_for_rows(ROWS)
+      end
+      note await_status(/\A\S+ healthy/, /following, lag \d+ s$/, /\A(?!.*a rolling \w+ by )/m)
+      planned('backup')
+    end
+  end
+
+  Scenario.define 'releases-side-by-side', "a release in one environment has no effect on another one's catalogs" do
+    fresh_cluster
+    files = production_on_four_machines
+    server.environment.branch('current', Release.find, files)
+    server.environment.branch('v6', EarlierRelease.find('dbb36783'), files)
+    server.environment.branch('v5', EarlierRelease.find('51c0743a'),
+                              files.merge('manifests/site.pp' => Scenario::SITE_BY_PARAMETERS))
+    cluster.members.each(&:request_certificate).each do |machine|
+      machine.run(*machine.puppet, 'ssl', 'bootstrap')
+      machine.run(*machine.puppet, 'facts', 'upload')
+    end
+    expect_independent_catalogs('v6', 'current')
+    # Puppet shares resource types between environments, and one of 0.5.0 has fewer parameters.
+    %w[v5 current].each do |name|
+      server.machine.run(*server.machine.puppet, 'generate', 'types', "--environment=#{name}")
+    end
+    expect_independent_catalogs('v5', 'current')
+  ensure
+    %w[current v6 v5].each { |name| server.environment.remove(name) }
+  end
+
+  Scenario.define 'upgrade-through-a-branch', 'the production site leaves 0.6.0 one node at a time, and returns' do
+    self.class.spoilt = true
+    site = ExampleSetup.new(self.class.platforms, history: false)
+    server.stop_orchestrator
+    server.install_module(EarlierRelease.find('dbb36783'))
+    cluster.choose_platforms(site.platforms)
+    site.form(cluster) do
+      site.declare(server.environment)
+      expect_ok [orchestrator_run, *run_on(cluster.members), *run_on(cluster.members)]
+    end
+    ProxyHost.provide(cluster) do |proxies|
+      expect_ok run_on(proxies.map(&:machine))
+      server.environment.branch('upgrade', Release.find)
+      machines = [server.machine, *cluster.members, *proxies.map(&:machine), site.replica]
+      seen = OutsideClient.watch(site, File.join(log_dir, 'clients.jsonl')) do
+        keep_ledger do |ledger|
+          move_in_turn(machines, 'upgrade', ledger)
+          move_in_turn(machines.reverse, 'production', ledger)
+        end
+      end
+      complaints = seen.complaints(planned: true).values.flatten
+      expect complaints.empty?, complaints.join('; ')
+      note "#{seen.orders.size} transactions through the proxies, and none was interrupted"
+    end
+  ensure
+    use_environment(server.machine, 'production')
+    server.environment.remove('upgrade')
+    cluster.remove([site.replica].select(&:exist?))
+    server.install_module(Release.find)
+    declare
+  end
+end

@@ -1,0 +1,37 @@
+# frozen_string_literal: true
+
+require_relative '../../../plan/operator'
+
+Puppet::Face.define(:galera, '0.1.0') do
+  action(:forget_replica, supports_noop: true) do
+    summary 'Stop missing a replica whose machine is gone.'
+    arguments '<cluster> <replica>'
+    description <<-TEXT
+      Removes the replica from the status. It appears again if it reports. A replica that you declare with
+      `ensure => absent` removes itself.
+
+      Exit codes: 0 if it was removed or that was only shown, 1 after an error.
+    TEXT
+    examples <<-TEXT
+      $ puppet galera forget_replica cluster_1 db4.example.com --yes
+    TEXT
+    returns "A hash: 'done', 'said'."
+
+    shared_options :yes, :orchestrator
+
+    when_invoked do |cluster, replica, options|
+      api = PuppetX::Plan::Operator.at(options[:orchestrator])
+      names = api.overviews(cluster, 3600).first['replicas'].to_a.map { |row| row['name'] }
+      unless names.include?(replica)
+        raise Puppet::Error,
+              "#{cluster} has no replica '#{replica}'; it has #{names.empty? ? 'none' : names.join(', ')}"
+      end
+
+      done = options.key?(:yes)
+      api.forget_replica(cluster, replica) if done
+      { 'done' => done, 'said' => ["#{done ? 'The' : 'With --yes, the'} status no longer expects #{replica}."] }
+    end
+
+    when_rendering(:console) { |result| result['said'].join("\n") }
+  end
+end
