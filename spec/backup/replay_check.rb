@@ -122,6 +122,16 @@ RSpec.describe 'a replay of real binary logs' do
     expect(cluster.target.to_h['notes']).to match([/check the accounts/])
   end
 
+  it "does not doubt the accounts because one member's archiver is new" do
+    cluster.archive
+    cluster.back_up
+    cluster.archive
+    cluster.members['db2'].restart_archiver
+    cluster.sql('ALTER TABLE missing FORCE', force: true)
+    cluster.archive
+    expect(cluster.target.to_h['notes']).to eq([])
+  end
+
   context 'with a relay log for each transaction' do
     before { %w[FIRST BATCH].each { |name| stub_const("#{ArchivedCluster::LOGS}::Replay::#{name}_BYTES", 1) } }
 

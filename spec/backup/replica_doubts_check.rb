@@ -65,6 +65,30 @@ RSpec.describe 'a replica that cannot seed' do
     expect_orders '1,2,3,4'
   end
 
+  it 'reports an accepted fault when it happens again' do
+    half_grant = ->(right) { cluster.sql("GRANT #{right} ON shop.* TO reader, missing", force: true) }
+    write('CREATE USER reader')
+    half_grant.call('SELECT')
+    write('INSERT INTO orders VALUES (2)')
+    expect_orders '1,2', 'logs_incomplete'
+    accept
+    half_grant.call('INSERT')
+    write('INSERT INTO orders VALUES (3)')
+    expect_orders '1,2,3', 'logs_incomplete'
+  end
+
+  it 'does not repeat an accepted doubt when it finds a backup that it has passed' do
+    back_up
+    stored = Dir['/srv/backups/*/backups/*'].max
+    FileUtils.mv(stored, '/srv/uploading')
+    write('ALTER TABLE orders ADD number INT AUTO_INCREMENT UNIQUE')
+    expect_orders '1', 'logs_incomplete'
+    accept
+    FileUtils.mv('/srv/uploading', stored)
+    write('INSERT INTO orders (id) VALUES (2)')
+    expect_orders '1,2'
+  end
+
   it 'passes a rolling schema change that an operator has repeated and accepted, and waits at the next' do
     cluster.everywhere('SET wsrep_osu_method = RSU; ALTER TABLE orders ADD total INT')
     write('INSERT INTO orders VALUES (2, 20)')

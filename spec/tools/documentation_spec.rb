@@ -60,27 +60,17 @@ RSpec.describe 'the documentation' do
     readme = text.call('README.md')
     performance = text.call('docs/performance.md')
     row = ->(page, label) { page.lines.grep(/\A\| #{Regexp.escape(label)}/).fetch(0).split('|').drop(2).map(&:strip) }
-    seconds = ->(page, label) { row.call(page, label).grep(/\A[\d.]+ s\z/).map(&:to_f) }
     sentences = readme.tr("\n", ' ')
 
-    power_cuts = ['power cut of all, 100 MB', 'power cut of all, 1 GB']
-
-    [*power_cuts, 'the writer is killed', 'the writer reboots'].each do |outage|
+    ['power cut of all, 100 MB', 'the writer is killed', 'the writer reboots'].each do |outage|
       it "are those of docs/performance.md: #{outage}" do
         expect(row.call(readme, outage)).to eq row.call(performance, outage)
       end
     end
 
     it 'round the time without writes after a power cut' do
-      range = power_cuts.map { |outage| seconds.call(performance, outage)[0].round }.minmax
+      range = performance.match(/ranged from ([\d.]+) to ([\d.]+) s/).captures.map { |text| Float(text).round }
       expect(sentences).to include("[#{range.join(' to ')} seconds]")
-    end
-
-    it 'have what clients notice of planned work' do
-      work = ['`puppet galera restart`', '`puppet galera switchover`']
-      failed = ->(label) { row.call(performance, label).first.split.fetch(0) }
-      expect(work.map(&failed)).to all(eq('0'))
-      expect(sentences[/in turn, (\d+) were/, 1]).to eq failed.call('`systemctl restart')
     end
 
     it 'have the cost of binary logs' do

@@ -18,7 +18,7 @@ Puppet::Functions.create_function(:'galera::require_release', Puppet::Functions:
 
     raise Puppet::Error, "the module galera in #{directory} is a source checkout, not a release: it has neither the " \
                          "programs nor the native library. Use the release branch in the Puppetfile: mod 'galera', " \
-                         "git: 'URL', ref: 'release'"
+                         "git: 'URL', ref: 'release'. tools/release-branch builds and pushes it"
   end
 
   # On a Puppet Server, and by `puppet catalog compile` and `puppet apply`. In tests Puppet is a library.
