@@ -41,7 +41,7 @@ struct Bounds {
   std::uint8_t rows = 1;                             // acknowledged after a change of the component
   std::uint8_t runs = 0;                             // of each member's agent; 0: any number
   // How it begins. 0: with new members; 1: with a cluster that stands; 2: with one that somebody else has formed; 3: with one whose
-  // members are all off; 4 and 5: with one whose servers were stopped, or killed, in turn.
+  // members are all off; 4 and 5: with one whose servers were stopped, or killed, in turn; 6 to 11: as 4, with stale views.
   std::uint8_t formed = 0;
 
   [[nodiscard]] bool any_planned_work() const { return maintenances + stops + restarts + rebuilds + swaps > 0; }

@@ -31,16 +31,22 @@ void end_in_turn(Servers& servers, Servers::End how) {
   }
 }
 
-// The starts 4 to 8 of `--formed`. From 6 on, the last servers' disks name an earlier component, which lacks the first.
+// The server's disk names a component that it had with `other`, by Galera's own record or by the copy from a stop.
+void set_stale_view(Servers& servers, std::size_t i, std::size_t other, bool by_galera) {
+  Server& one = servers.of(i);
+  one.companions = {one.companions.front(), other == i ? Name{} : servers.of(other).companions.front()};
+  if (!by_galera) return;
+  one.last_view = static_cast<Members>(Servers::only(i) | Servers::only(other));
+  one.node = one.companions.front();
+}
+
+// The starts of `--formed` from 4 on; README.md has the table.
 void end_unobserved(Servers& servers, std::uint8_t formed) {
   end_in_turn(servers, formed == 5 ? Servers::End::killed : Servers::End::stopped);
   if (formed < 6 || servers.size() < 3) return;
-  Server &second = servers.of(1), &third = servers.of(2);
-  third.companions = {third.companions.front(), formed == 8 ? Name{} : second.companions.front()};
-  if (formed == 6) second.companions = {second.companions.front(), third.companions.front()};
-  if (formed != 7) return;
-  third.last_view = static_cast<Members>(Servers::only(1) | Servers::only(2));
-  third.node = third.companions.front();
+  set_stale_view(servers, 2, formed == 8 ? 2 : 1, formed == 7 || formed >= 9);
+  if (formed == 6 || formed >= 9) set_stale_view(servers, 1, 2, formed >= 9);
+  servers.report_views(formed == 9 ? Servers::Watched::together : formed == 10 ? Servers::Watched::never : Servers::Watched::alone);
 }
 
 }  // namespace

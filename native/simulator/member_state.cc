@@ -48,14 +48,13 @@ void add_status(const MemberState& member, HashBuilder& data) {
   data.set("state_uuid", text_or_undef(member.state_uuid));
 }
 
-// This is the worst watcher: it has only seen its member alone, so its record never speaks against a start. The record
-// claims no seqno, because a change of the component takes none here.
+// The watcher's record claims no seqno, because a change of the component takes none here.
 void add_view_record(const MemberState& member, HashBuilder& data) {
   HashBuilder component;
   component.set("state_uuid", Value::string(member.state_uuid));
   component.set("from", Value::integer(0)).set("to", Value::integer(-1)).set("since", Value::integer(0));
-  component.set("members", texts_or_undef({member.watched_as}));
-  data.set("components", Value::array({component.build()}));
+  component.set("members", texts_or_undef(member.watched_with));
+  if (!member.watched_with.empty()) data.set("components", Value::array({component.build()}));
   data.set("view_record", Value::string(member.last_view > 0 ? "galera" : "stop"));
   data.set("safe_to_bootstrap", Value::boolean(member.companions.size() == 1));
 }
@@ -93,7 +92,7 @@ Value observation(const MemberState& member, std::string_view run) {
   data.set("incarnation", Value::string(member.incarnation));
   data.set("data_incarnation", text_or_undef(member.data_incarnation));
   data.set("installed", Value::boolean(member.installed));
-  if (!member.watched_as.empty() && !member.companions.empty()) add_view_record(member, data);
+  if (member.has_view_record && !member.companions.empty()) add_view_record(member, data);
   return data.build();
 }
 

@@ -48,7 +48,8 @@ struct MemberState {
   std::string data_incarnation;
   std::string started_by;
   std::string invocation;
-  std::string watched_as = {};  // its name in the records of its watcher, if it has one
+  bool has_view_record = false;
+  std::vector<std::string> watched_with = {};  // the members of the last component that its watcher has recorded
 
   friend bool operator==(const MemberState&, const MemberState&) = default;
 };

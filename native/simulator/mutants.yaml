@@ -329,3 +329,51 @@
   file: plans/cluster/outage.plan
   text: "{ proves_last_component($name, $present) }"
   instead: "{ $name }"
+
+- mistake: a minority may start without the absent members
+  world: members=3 outages=0 absences=1 rows=0 formed=8 runs=1 surprises=0
+  file: plans/cluster/outage.plan
+  text: "$present.size * 2 > members().size"
+  instead: "true"
+
+- mistake: a component counts as the last although one of its servers is absent
+  world: members=3 outages=0 absences=1 rows=0 formed=5 runs=1 surprises=0
+  file: plans/cluster/outage.plan
+  text: "$inside.size == $report.companions.size"
+  instead: "true"
+
+- mistake: copies of the view from clean stops prove the last component
+  world: members=3 outages=0 absences=1 rows=0 formed=6 runs=1 surprises=0
+  file: plans/cluster/outage.plan
+  text: "$report.view_record == 'galera'"
+  instead: "true"
+
+- mistake: a component counts as the last although one of its servers names another
+  world: members=3 outages=0 absences=1 rows=0 formed=7 runs=1 surprises=0
+  file: plans/cluster/outage.plan
+  text: "$node.report.companions.sort == $report.companions.sort"
+  instead: "true"
+
+- mistake: a component counts as the last although a server outside it has newer data
+  world: members=3 outages=0 absences=1 rows=0 formed=8 runs=1 surprises=0
+  file: plans/cluster/outage.plan
+  text: "position_of($node.report) == $newest)"
+  instead: "true)"
+
+- mistake: a component counts as the last although the watcher last saw the absent member
+  world: members=3 outages=0 absences=1 rows=0 formed=9 runs=1 surprises=0
+  file: plans/cluster/outage.plan
+  text: "($recorded - $present.keys).empty"
+  instead: "true"
+
+- mistake: a component counts as the last without any record of a watcher
+  world: members=3 outages=0 absences=1 rows=0 formed=10 runs=1 surprises=0
+  file: plans/cluster/outage.plan
+  text: "$recorded and ($recorded"
+  instead: "!$recorded or ($recorded"
+
+- mistake: a member's view counts although the cluster has never seen it keep one
+  world: members=3 outages=0 absences=1 rows=0 formed=11 runs=1 surprises=0
+  file: plans/cluster/outage.plan
+  text: "$node.galera_witness and"
+  instead: "true and"

@@ -123,6 +123,10 @@ MemberState Servers::state(std::size_t i) const {
   for (const Name companion : one.companions) {
     if (!companion.empty()) companions.push_back(companion.text(Thing::node));
   }
+  std::vector<std::string> watched;
+  for (std::size_t other = 0; other < size_; ++other) {
+    if (watched_ == Watched::together || (watched_ == Watched::alone && other == i)) watched.push_back(certname(other));
+  }
   return {.phase = one.phase == Server::Phase::stopped ? Seen::stopped
                    : one.phase == Server::Phase::disconnected ? Seen::disconnected
                    : one.joins()                       ? Seen::starting
@@ -136,7 +140,7 @@ MemberState Servers::state(std::size_t i) const {
           .cluster_size = static_cast<std::size_t>(std::popcount(view_)), .last_view = static_cast<std::size_t>(std::popcount(one.last_view)),
           .companions = std::move(companions), .boot_id = one.boot.text(Thing::boot), .incarnation = one.disk.text(Thing::disk),
           .data_incarnation = one.synced_as.text(Thing::disk), .started_by = one.started_by.text(Thing::run),
-          .invocation = counts_starts_ ? "start-" + std::to_string(one.starts) : "", .watched_as = reports_views_ ? certname(i) : ""};
+          .invocation = counts_starts_ ? "start-" + std::to_string(one.starts) : "", .has_view_record = watched_.has_value(), .watched_with = std::move(watched)};
 }
 
 Value Servers::observe(std::size_t i, Name run) {

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -102,7 +103,9 @@ class Servers {
   // From now on each start has an invocation id of its own. That makes many more states, and only a rolling restart needs it.
   void count_starts() { counts_starts_ = true; }
   // Likewise for the evidence that a start without an absent member needs.
-  void report_views() { reports_views_ = true; }
+  // Members report their views, and the last component in which their watcher has seen them.
+  enum class Watched : std::uint8_t { never, alone, together };
+  void report_views(Watched watched) { watched_ = watched; }
   [[nodiscard]] const Server& of(std::size_t i) const { return all_.at(i); }
   [[nodiscard]] Server& of(std::size_t i) { return all_.at(i); }
 
@@ -219,7 +222,8 @@ class Servers {
   std::uint8_t given_up_ = 0;                        // histories whose data may be replaced, a bit for each
   std::int8_t acknowledged_ = 0;                     // the newest row
   bool wrote_ = false;                               // since the component changed
-  bool counts_starts_ = false, reports_views_ = false;
+  bool counts_starts_ = false;
+  std::optional<Watched> watched_;
   Transfer transfer_ = Transfer::instant;
   Members known_ = 0;                                // of whose data the orchestrator has heard
   Members left_out_ = 0;                             // an emergency start has left them out, and they have not joined since

@@ -66,15 +66,13 @@ RSpec.describe 'a replica that cannot seed' do
   end
 
   it 'reports an accepted fault when it happens again' do
-    half_grant = ->(right) { cluster.sql("GRANT #{right} ON shop.* TO reader, missing", force: true) }
     write('CREATE USER reader')
-    half_grant.call('SELECT')
-    write('INSERT INTO orders VALUES (2)')
-    expect_orders '1,2', 'logs_incomplete'
-    accept
-    half_grant.call('INSERT')
-    write('INSERT INTO orders VALUES (3)')
-    expect_orders '1,2,3', 'logs_incomplete'
+    %w[SELECT INSERT].each do |right|
+      cluster.sql("GRANT #{right} ON shop.* TO reader, missing", force: true)
+      cluster.archive
+      expect_orders '1', 'logs_incomplete'
+      accept
+    end
   end
 
   it 'does not repeat an accepted doubt when it finds a backup that it has passed' do

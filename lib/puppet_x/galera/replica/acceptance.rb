@@ -37,8 +37,8 @@ module PuppetX
         private
 
         def fields
-          { 'doubt' => nil, 'exposed' => nil, 'accepted_notes' => @host['notes'],
-            'accepted_settings' => @host.activity.read['differences'],
+          { 'doubt' => nil, 'exposed' => nil, 'notes' => {}, 'accepted_notes' => nil,
+            'accepted_until' => @host['position'], 'accepted_settings' => @host.activity.read['differences'],
             'accepted_ddl' => local_ddl.any? ? last_local_ddl : @host['accepted_ddl'] }
         end
 

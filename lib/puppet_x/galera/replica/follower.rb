@@ -108,7 +108,8 @@ module PuppetX
         end
 
         def notes(step)
-          all = @host['notes'].merge(step.backup.id => step.notes(@host['on_empty'].to_a))
+          accepted = @host['accepted_until']&.then { |seqno, count| Backup::Logs::Position.new(seqno, count) }
+          all = @host['notes'].merge(step.backup.id => step.notes(@host['on_empty'].to_a, accepted))
           all.reject { |_, list| list.empty? }.to_a.last(NOTED_BACKUPS).to_h
         end
 

@@ -108,7 +108,7 @@ module PuppetX
         end
 
         def of_differences
-          accepted = @state['accepted_notes'].to_h
+          accepted = @state['accepted_notes'].to_h # of release 0.6.0
           notes = @state['notes'].flat_map { |backup, list| list - accepted[backup].to_a }.uniq
           settings = @activity['differences'].to_a - @state['accepted_settings'].to_a
           change = @activity['local_change']

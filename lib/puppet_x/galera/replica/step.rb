@@ -47,8 +47,8 @@ module PuppetX
         end
 
         # What the logs lack since the backup
-        def notes(on_empty = [])
-          Backup::Logs::Omissions.new(archive, goal, to, skips).notes(on_empty)
+        def notes(on_empty = [], accepted = nil)
+          Backup::Logs::Omissions.new(archive, goal, to, skips, accepted).notes(on_empty)
         end
 
         private

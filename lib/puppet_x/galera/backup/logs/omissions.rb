@@ -17,12 +17,15 @@ module PuppetX
             "#{names.first(SHOWN).join(', ')}#{" and #{names.size - SHOWN} more" if names.size > SHOWN}"
           end
 
-          def initialize(archive, goal, position, skips)
+          # +accepted+: a Position up to which an operator knows the omissions, or nil.
+          def initialize(archive, goal, position, skips, accepted = nil)
             @archive = archive
             @goal = goal
             @route = goal.route
             @position = position
             @skips = skips
+            @accepted = accepted
+            @from = accepted && accepted > @route.origin ? accepted : @route.origin
           end
 
           # The Position after each transaction or statement that the operator skips
@@ -37,7 +40,7 @@ module PuppetX
 
           # +on_empty+: the position after each statement that is known to have found its table empty.
           def notes(on_empty = [])
-            ddl = @goal.history.local_ddl(@route.origin.seqno...@position.seqno).map { |_, text| text }
+            ddl = @goal.history.local_ddl(@from.seqno...@position.seqno).map { |_, text| text }
             [*skipped.map { |position| skip_note(position) },
              *@skips.tables.map { |table| table_note(table) },
              ("leaves out DDL: #{Omissions.list(ddl)}" if ddl.any?), *local_writes, unlogged_grants,
@@ -87,7 +90,8 @@ module PuppetX
           end
 
           def unlogged_grants
-            return if @goal.history.segments.none? { |one| one.unlogged_grant?(@route.origin.seqno..@position.seqno) }
+            all = @goal.history.segments
+            return if all.none? { |one| one.unlogged_grant?(@from.seqno..@position.seqno, all) }
 
             'check the accounts afterwards: they may have changed by a statement that MariaDB does not log, such as ' \
               'a GRANT or REVOKE that fails halfway, or CREATE SERVER'
@@ -98,7 +102,7 @@ module PuppetX
             all = @route.ddl_stretches.flat_map do |stretch|
               stretch.statements.select.with_index(1) do |one, count|
                 position = Position.new(stretch.from, count)
-                digests.include?(one.digest) && position > @route.origin && position <= @position &&
+                digests.include?(one.digest) && position > @from && position <= @position &&
                   !except.include?(position.to_a)
               end
             end
@@ -125,6 +129,7 @@ module PuppetX
             local = @goal.history.segments.select do |one|
               one.local.positive? && one.last_seqno > @route.backup.seqno && one.first_seqno <= @position.seqno
             end
+            local.reject! { |one| one.last_seqno <= @from.seqno } if @accepted
             local.empty? ? [] : [local_note(local)]
           end
 

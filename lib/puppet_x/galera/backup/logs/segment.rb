@@ -79,7 +79,7 @@ module PuppetX
         # plugins::       the rows of mysql.plugin at its end, each as NAME=LIBRARY; nil if they are not known
         # settings::      if it has DDL, the values of the ReplaySettings at its end; or nil
         # invokers::      by the digest of a statement, the account of its Invoker; or nil
-        # accounts_changed:: true if accounts or servers may have changed during it
+        # accounts_changed:: true if accounts or servers may have changed during it; 'unknown' in an archiver's first
         # without_charset::  digests of statements, see Binlog::Group#lacks_charset?; or nil
         # volatile::      digests of statements, see Volatile; or nil
         # tables::        the names of those whose rows it changes; nil if they are not known
@@ -146,8 +146,18 @@ module PuppetX
           end
 
           # Whether a statement between these seqnos may have changed accounts without being logged.
-          def unlogged_grant?(seqnos)
-            accounts_changed && main_runs.any? { |run| !run.complete && seqnos.cover?(run.after) }
+          # It would have changed them in the +others+, too.
+          def unlogged_grant?(seqnos, others)
+            return false unless accounts_changed
+
+            main_runs.select { |run| !run.complete && seqnos.cover?(run.after) }.any? do |run|
+              accounts_changed == true || others.none? { |other| other.kept_accounts_before?(run) }
+            end
+          end
+
+          # Without +plugins+, the server did not answer when the segment was closed.
+          def kept_accounts_before?(run)
+            plugins && !accounts_changed && first_seqno <= run.after && last_seqno >= run.low
           end
 
           # The run that has the first transaction above +seqno+.

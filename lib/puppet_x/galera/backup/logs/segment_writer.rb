@@ -106,7 +106,7 @@ module PuppetX
 
           # A statement that the last checksums have seen may still belong to this segment.
           def note_accounts(segment, checksums)
-            segment.accounts_changed = true unless @accounts.all?(checksums)
+            segment.accounts_changed = @accounts.any? || 'unknown' unless @accounts.all?(checksums)
             @accounts = [@accounts.last, checksums].compact
           end
 
