@@ -222,11 +222,26 @@ paths:
                 status: {type: object, description: without it the orchestrator forgets the replica}
       responses:
         "200":
-          description: recorded, until the orchestrator restarts
+          description: recorded
           content:
             application/json:
               schema: {type: object}
         "400": {$ref: '#/components/responses/Error'}
+        "403": {$ref: '#/components/responses/Error'}
+        "404": {$ref: '#/components/responses/Error'}
+  /plan/v1/clusters/{title}/replicas/{certname}/forget:
+    parameters:
+      - {$ref: '#/components/parameters/Title'}
+      - {name: certname, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: forgetReplica
+      summary: Remove a replica from the status until it reports again
+      responses:
+        "200":
+          description: the status no longer has it
+          content:
+            application/json:
+              schema: {type: object}
         "403": {$ref: '#/components/responses/Error'}
         "404": {$ref: '#/components/responses/Error'}
   /plan/v1/clusters/{title}/timeline:
@@ -870,7 +885,8 @@ components:
               member: {type: string, nullable: true, description: certname; null for the cluster as a whole}
               text: {type: string, description: 'for a member, the text without its name, such as "is silent"; at most 500 bytes, plus the number of omitted changes'}
               changes: {type: integer, description: how many the entry stands for}
-              topic: {type: string, description: 'command, state, health or run; missing for other entries, and for those from before 0.5.0'}
+              topic: {type: string, description: 'command, state, health, run or replica; missing for other entries, and for those from before 0.5.0'}
+              pinned: {type: boolean, description: the entry is kept until its replica leaves}
               value: {type: string, description: 'the state, the health, or the value of an input'}
               by: {type: string, description: the certname that sent a command}
               input: {type: string}

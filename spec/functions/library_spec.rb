@@ -8,14 +8,15 @@ RSpec.describe 'the Ruby that a Puppet Server loads' do
   # It prints what one process makes of a day in each environment, and then whether PuppetX exists.
   server = <<~'RUBY'
     require 'puppet'
+    Puppet.initialize_settings(["--environmentpath=#{ARGV.shift}"])
     Puppet.settings.preferred_run_mode = :server
-    Puppet.initialize_settings(['--run_mode=server', "--environmentpath=#{ARGV.shift}"])
     ARGV.each do |name|
       facts = Puppet::Node::Facts.new('a', 'os' => { 'family' => 'Debian' }, 'networking' => { 'ip' => '192.0.2.1' })
       node = Puppet::Node.new('a', environment: name, facts: facts)
       node.trusted_data = { 'certname' => 'a' }
       puts Puppet::Parser::Compiler.compile(node).resource('Galera_backup[b]')[:settings]['keep_for']
-      Puppet.override(current_environment: node.environment) { Puppet::Type.loadall }
+      types = Dir.children("#{node.environment.module('galera').path}/lib/puppet/type")
+      Puppet.override(current_environment: node.environment) { types.each { |file| Puppet::Type.type(file[/\w+/]) } }
     end
     p Object.const_defined?(:PuppetX)
   RUBY

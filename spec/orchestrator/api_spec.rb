@@ -152,6 +152,9 @@ RSpec.describe 'docs/orchestrator.openapi.yaml' do
     ask('POST', "#{cluster}/replicas", 200, identity: @member, body: report.call('desk 1'))
     ask('POST', "#{cluster}/replicas", 400, identity: @member, body: '{')
     ask('POST', "#{cluster}/replicas", 403, identity: @member, body: report.call('none'))
+    ask('POST', "#{cluster}/replicas/db1/forget", 403, identity: @member)
+    ask('POST', "#{cluster}/replicas/db1/forget", 200)
+    ask('POST', '/plan/v1/clusters/none/replicas/db1/forget', 404)
     ask('POST', '/plan/v1/clusters/none/replicas', 404, identity: @member, body: report.call('none'))
 
     # Operators look.
