@@ -88,7 +88,8 @@ define galera::haproxy (
       force  => true,
     }
   } else {
-    if galera::site('cluster', '') == $cluster and galera::site_peers('proxies', $proxy).empty {
+    $entries = galera::checked_peers(galera::site('proxies', []), 'proxies of galera::site', $proxy)
+    if galera::site('cluster', '') == $cluster and $entries.empty {
       fail("Galera::Haproxy[${title}]: add ${proxy} to 'proxies' of galera::site, which gives it access to the cluster")
     }
 

@@ -103,6 +103,10 @@ class galera::orchestrator (
     assert_type(Galera::Postgresql, $postgresql)
   }
 
+  $authorization.each |$rule| {
+    galera::checked_peers([$rule['allow'], $rule['deny']].flatten.filter |$peer| { $peer =~ String }, "the rule '${rule['name']}'")
+  }
+
   unless $certname in galera::site('orchestrators', [$certname]) {
     fail("galera::orchestrator: add ${certname} to 'orchestrators' of galera::site, so that the other nodes use it")
   }
@@ -175,7 +179,8 @@ class galera::orchestrator (
   $all_names    = [$certname] + $others
   $peer_rules   = if $others.empty { [] } else { [{ 'name' => 'other orchestrators', 'routes' => '*', 'allow' => $others }] }
   $site_rules   = { 'proxies' => "/plan/v1/clusters/${galera::site('cluster', '*')}/overview", 'monitors' => '/metrics' }.map |$role, $route| {
-    unless galera::site($role).empty { { 'name' => "${role} of galera::site", 'routes' => $route, 'allow' => galera::site_peers($role) } }
+    $place = "${role} of galera::site"
+    unless galera::site($role).empty { { 'name' => $place, 'routes' => $route, 'allow' => galera::checked_peers(galera::site($role), $place) } }
   }.filter |$rule| { $rule }
   $own_compiler = $compilers.empty or $certname in $compilers
 

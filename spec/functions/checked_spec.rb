@@ -76,6 +76,8 @@ RSpec.describe 'parameters as people type them' do
   replica = "class { 'galera::replica': cluster => 'c', key => Sensitive('k'),"
   cluster = "#{orchestrator} } galera::cluster { 'c':"
   { "#{replica} delay => 0, max_lag => '90s', health_address => '0.0.0.0' }" => /no error/,
+    "#{orchestrator} authorization => [{ name => 'a', routes => '*', deny => '/*.a/' }] }" => /no valid regular/,
+    "class { 'galera::watcher': health_address => 'db1' }" => /must be an IP address/,
     "#{replica} health_address => 'a:1' }" => /must be an address without a port/,
     "#{orchestrator} } file { '/usr/local/share/man/man1/planctl.1': ensure => file }" => /no error/,
     "#{replica} override_options => { mysqld => { port => 3316 } } } galera::haproxy { 'c': }" => /no error/,

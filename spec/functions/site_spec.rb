@@ -151,6 +151,13 @@ RSpec.describe 'the Hiera key galera::site' do
     expect([backup[:key], backup[:s3_proxy], backup.sensitive_parameters]).to match(['hush-own', nil, include(:key)])
   end
 
+  it 'restricts the units of backups, replica and proxy' do
+    files = ["galera::backup { 'b': binlogs => true }", 'include galera::replica', "galera::haproxy { 'cluster_1': }"]
+            .flat_map { |manifest| catalog(manifest).resources.select { |one| one.type == 'File' } }
+    units = files.select { |file| file.title.match?(/(-b|replica)\.service\z|writer\.conf/) }
+    expect(units.map { |file| file[:content] }).to match([/^SystemCallFilter=~.*@mount/] * 5)
+  end
+
   it 'names a missing and a misspelt entry, without a secret' do
     site['repository']['s3_key'] = site.delete('monitors')
     expect { catalog('include galera::member') }.to raise_error do |error|
