@@ -65,6 +65,9 @@ module Lab
       OutageCourse.new(self, *arguments)
     end
 
+    # The address of a writer that the outage has overloaded
+    attr_accessor :overloaded
+
     def planned?
       false
     end

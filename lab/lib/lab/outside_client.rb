@@ -57,6 +57,9 @@ module Lab
       raise Error, "the outside client failed: see #{log}" unless Process.last_status.success?
     end
 
+    # The proxy must stay with the writer at this address, so its client is compared with that member's alone.
+    attr_writer :overloaded
+
     # Each event has `at`, and `health`, `wrote`, `pool`, `session` or `error`. Writes through the proxy are `proxied`.
     def initialize(events, pools: [])
       @sessions, @events = events.sort_by { |event| event['at'] }.partition { |event| event['session'] }
@@ -81,7 +84,8 @@ module Lab
     end
 
     def proxy_lag_seconds
-      lag { |event| event['wrote'] && event['proxied'] }
+      peers = @events.select { |event| !@overloaded || event['proxied'] || event['wrote'] == @overloaded }
+      lag(peers) { |event| event['wrote'] && event['proxied'] }
     end
 
     def needless_cuts
@@ -116,8 +120,8 @@ module Lab
     end
 
     # The longest time in which clients wrote, without an event for which the block is true.
-    def lag
-      runs = @events.select { |event| event['wrote'] || yield(event) }.slice_when do |one, other|
+    def lag(among = @events)
+      runs = among.select { |event| event['wrote'] || yield(event) }.slice_when do |one, other|
         yield(other) || other['at'] - one['at'] > DIRECT_GAP
       end
       runs.map { |events| events.last['at'] - events.first['at'] }.max.to_f

@@ -31,6 +31,7 @@ module Lab
 
       # It follows the writer, while the other members answer at once.
       def peak_of_load
+        @outage.overloaded = writer.address
         limit_threads(16)
         OutsideClient.peak([setup.clients[:proxy]], ca: setup.clients[:ca]) { sleep PEAK_SECONDS }
         limit_threads('DEFAULT')

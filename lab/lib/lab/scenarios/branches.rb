@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../example_setup'
+require_relative '../outside_client'
 
 # Two releases of the module on one Puppet Server.
 module Lab
