@@ -69,7 +69,7 @@ RSpec.describe 'the documentation' do
     end
 
     it 'round the time without writes after a power cut' do
-      range = performance.match(/ranged from ([\d.]+) to ([\d.]+) s/).captures.map { |text| Float(text).round }
+      range = performance.match(/ranged from ([\d.]+) to ([\d.]+) s/).captures.map { |one| Float(one).round }
       expect(sentences).to include("[#{range.join(' to ')} seconds]")
     end
 
