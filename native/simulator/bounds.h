@@ -8,6 +8,14 @@
 
 namespace plan::simulator {
 
+// The values of `formed`. README.md describes them.
+enum class Start : std::uint8_t {
+  new_members, running, adopted, all_off, stopped, killed,
+  // These need three members.
+  stale_copies, one_stale_view, stale_safe_to_bootstrap, watched_together, never_watched, never_seen_with_view, early_copy, copied_data,
+  own_rows, reported_force, reported_rival, emergency, ran_after_skip,
+};
+
 // How often each kind of trouble may come.
 struct Bounds {
   static constexpr std::uint8_t kAny = UINT8_MAX;
@@ -40,9 +48,7 @@ struct Bounds {
   std::uint8_t pauses = 0;                           // a run waits so long for its server that the plan reacts
   std::uint8_t rows = 1;                             // acknowledged after a change of the component
   std::uint8_t runs = 0;                             // of each member's agent; 0: any number
-  // How it begins. 0: with new members; 1: with a cluster that stands; 2: with one that somebody else has formed; 3: with one whose
-  // members are all off; 4 and 5: with one whose servers were stopped, or killed, in turn; 6 to 11: as 4, with stale views.
-  std::uint8_t formed = 0;
+  std::uint8_t formed = 0;                           // how it begins: a `Start`
 
   [[nodiscard]] bool any_planned_work() const { return maintenances + stops + restarts + rebuilds + swaps > 0; }
   [[nodiscard]] bool any_emergency() const { return lines + emergencies + joins > 0; }

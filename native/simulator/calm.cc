@@ -4,6 +4,8 @@
 #include <array>
 #include <bit>
 
+#include "simulator/starts.h"
+
 namespace plan::simulator {
 namespace {
 
@@ -21,32 +23,6 @@ constexpr std::array kDeeds{Kind::power_on, Kind::start_over, Kind::tell, Kind::
 std::optional<Move> find(const std::vector<Move>& moves, Kind kind) {
   const auto found = std::find_if(moves.begin(), moves.end(), [kind](const Move& one) { return one.kind == kind; });
   return found == moves.end() ? std::nullopt : std::optional(*found);
-}
-
-// The last server ends first, and the others write a row while they have a quorum. A killed one lacks the last row.
-void end_in_turn(Servers& servers, Servers::End how) {
-  for (std::size_t i = servers.size(); i-- > 0;) {
-    servers.end_server(i, how, {});
-    if (servers.may_write()) servers.write_row(Servers::only(0));
-  }
-}
-
-// The server's disk names a component that it had with `other`, by Galera's own record or by the copy from a stop.
-void set_stale_view(Servers& servers, std::size_t i, std::size_t other, bool by_galera) {
-  Server& one = servers.of(i);
-  one.companions = {one.companions.front(), other == i ? Name{} : servers.of(other).companions.front()};
-  if (!by_galera) return;
-  one.last_view = static_cast<Members>(Servers::only(i) | Servers::only(other));
-  one.node = one.companions.front();
-}
-
-// The starts of `--formed` from 4 on; README.md has the table.
-void end_unobserved(Servers& servers, std::uint8_t formed) {
-  end_in_turn(servers, formed == 5 ? Servers::End::killed : Servers::End::stopped);
-  if (formed < 6 || servers.size() < 3) return;
-  set_stale_view(servers, 2, formed == 8 ? 2 : 1, formed == 7 || formed >= 9);
-  if (formed == 6 || formed >= 9) set_stale_view(servers, 1, 2, formed >= 9);
-  servers.report_views(formed == 9 ? Servers::Watched::together : formed == 10 ? Servers::Watched::never : Servers::Watched::alone);
 }
 
 }  // namespace
@@ -175,13 +151,7 @@ std::optional<Fault> Calm::form(SmallWorld& world) {
   if (world.bounds().formed == 0) return std::nullopt;
   WorldState state = world.start();
   if (const auto fault = Calm(world).go(state)) return Fault{"form", "no cluster forms: " + fault->message, fault->details};
-  if (world.bounds().formed == 2) world.adopt(state);
-  if (world.bounds().formed == 3) {
-    std::vector<Fault> faults;
-    state.left.outages = 1;
-    state = world.after(state, {Kind::outage}, faults);
-  }
-  if (world.bounds().formed >= 4) end_unobserved(state.servers, world.bounds().formed);
+  if (const std::vector<Fault> faults = reach_start(world, state); !faults.empty()) return faults.front();
   state.bound(world.bounds());
   world.begin_with(state);
   return std::nullopt;

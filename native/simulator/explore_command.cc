@@ -30,7 +30,7 @@ constexpr std::string_view kUsage = R"(plan-simulator --explore: every course of
   --members N     members of the cluster, 1 to 3 (default 2)
   --formed N      begin with a cluster that stands (1), that stands and was not formed by these plans (2), or whose members
                   are all off (3), or whose servers were stopped (4) or killed (5) in turn; else its members are new.
-                  6 to 11 are as 4, with stale views: see the simulator's README
+                  6 to 18 have three members with stale views or other rows: see the simulator's README
   --outages N     so many times power goes everywhere at one instant (default 1)
   --cuts N        at one member, also in the middle of what it does (default 0)
   --exclusions N  an operator excludes a member that is off (default 0)

@@ -48,14 +48,15 @@ void add_status(const MemberState& member, HashBuilder& data) {
   data.set("state_uuid", text_or_undef(member.state_uuid));
 }
 
-// The watcher's record claims no seqno, because a change of the component takes none here.
+// The watcher's record usually claims no seqno, because a change of the component takes none here.
 void add_view_record(const MemberState& member, HashBuilder& data) {
   HashBuilder component;
   component.set("state_uuid", Value::string(member.state_uuid));
-  component.set("from", Value::integer(0)).set("to", Value::integer(-1)).set("since", Value::integer(0));
+  component.set("from", Value::integer(0)).set("since", Value::integer(0));
+  component.set("to", Value::integer(member.watched_a_row ? 0 : -1));
   component.set("members", texts_or_undef(member.watched_with));
   if (!member.watched_with.empty()) data.set("components", Value::array({component.build()}));
-  data.set("view_record", Value::string(member.last_view > 0 ? "galera" : "stop"));
+  if (!member.has_early_copy) data.set("view_record", Value::string(member.last_view > 0 ? "galera" : "stop"));
   data.set("safe_to_bootstrap", Value::boolean(member.companions.size() == 1));
 }
 

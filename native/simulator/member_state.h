@@ -49,7 +49,9 @@ struct MemberState {
   std::string started_by;
   std::string invocation;
   bool has_view_record = false;
+  bool has_early_copy = false;                 // of its view, which proves nothing
   std::vector<std::string> watched_with = {};  // the members of the last component that its watcher has recorded
+  bool watched_a_row = false;                  // that record claims the first seqno
 
   friend bool operator==(const MemberState&, const MemberState&) = default;
 };

@@ -377,3 +377,45 @@
   file: plans/cluster/outage.plan
   text: "$node.galera_witness and"
   instead: "true and"
+
+- mistake: a copy of the view counts although later components may have followed
+  world: members=3 outages=0 absences=1 rows=0 formed=12 runs=1 surprises=0
+  file: plans/cluster/outage.plan
+  text: "and $node.report.view_record"
+  instead: ""
+
+- mistake: the view in data that was copied from another member counts
+  world: members=3 outages=0 absences=1 rows=0 formed=13 runs=1 surprises=0
+  file: plans/cluster/outage.plan
+  text: "and !$node.unproven and $node.report.view"
+  instead: "and $node.report.view"
+
+- mistake: a member that the cluster has started without has not missed a start
+  world: members=3 outages=0 absences=1 rows=1 formed=14 runs=1 surprises=0
+  file: plans/cluster/grants.plan
+  text: "with_missed_start(skipped())"
+  instead: "$nodes"
+
+- mistake: the cluster goes on without a member that has reported a forced component
+  world: members=3 outages=0 absences=1 rows=0 formed=15 runs=1 surprises=0
+  file: plans/cluster/outage.plan
+  text: "!$node.report or has_ordinary"
+  instead: "true or has_ordinary"
+
+- mistake: the cluster goes on without a member that has reported a rival component
+  world: members=3 outages=0 absences=1 rows=0 formed=16 runs=1 surprises=0
+  file: plans/cluster/outage.plan
+  text: "reported_conflicts(reported()).empty"
+  instead: "true"
+
+- mistake: a member's view counts after it has printed a line for an emergency start
+  world: members=3 outages=0 absences=1 rows=0 formed=17 runs=1 surprises=0
+  file: plans/cluster/evidence.plan
+  text: "$line != $void_lines[$name]"
+  instead: "false"
+
+- mistake: the last component is not proven again for the grant
+  world: members=3 outages=0 absences=1 rows=0 formed=18 runs=1 surprises=0
+  file: plans/cluster/outage.plan
+  text: "if !$absent.empty and has_last_component(servers() - $absent.keys)"
+  instead: "if true"

@@ -125,7 +125,8 @@ MemberState Servers::state(std::size_t i) const {
   }
   std::vector<std::string> watched;
   for (std::size_t other = 0; other < size_; ++other) {
-    if (watched_ == Watched::together || (watched_ == Watched::alone && other == i)) watched.push_back(certname(other));
+    const bool seen = one.recorded != 0 ? has(one.recorded, other) : watched_ == Watched::together || (watched_ == Watched::alone && other == i);
+    if (seen) watched.push_back(certname(other));
   }
   return {.phase = one.phase == Server::Phase::stopped ? Seen::stopped
                    : one.phase == Server::Phase::disconnected ? Seen::disconnected
@@ -140,7 +141,8 @@ MemberState Servers::state(std::size_t i) const {
           .cluster_size = static_cast<std::size_t>(std::popcount(view_)), .last_view = static_cast<std::size_t>(std::popcount(one.last_view)),
           .companions = std::move(companions), .boot_id = one.boot.text(Thing::boot), .incarnation = one.disk.text(Thing::disk),
           .data_incarnation = one.synced_as.text(Thing::disk), .started_by = one.started_by.text(Thing::run),
-          .invocation = counts_starts_ ? "start-" + std::to_string(one.starts) : "", .has_view_record = watched_.has_value(), .watched_with = std::move(watched)};
+          .invocation = counts_starts_ ? "start-" + std::to_string(one.starts) : "", .has_view_record = watched_.has_value(), .has_early_copy = one.has_early_copy,
+          .watched_with = std::move(watched), .watched_a_row = one.recorded != 0};
 }
 
 Value Servers::observe(std::size_t i, Name run) {
@@ -198,6 +200,9 @@ void Servers::be_born(std::size_t i, bool new_history) {
     if (one.seqno < acknowledged_ && !only_they_had_it) wrong("acknowledged rows are lost");
     const bool others_have_theirs = std::any_of(all_.begin(), all_.end(), [&](const Server& other) { return other.history == one.history && !other.other_rows; });
     if (one.other_rows && others_have_theirs && !new_history) wrong("rows are lost that all but this member have");
+    const bool disputed = std::any_of(all_.begin(), all_.end(), [](const Server& other) { return other.disputed; });
+    if (disputed && !new_history) wrong("the cluster starts by itself, although it has a report of other rows");
+    for (Server& other : all_) other.disputed = false;
     acknowledged_ = one.seqno;
     for (Server& other : all_) other.other_rows = other.other_rows || (other.history == one.history && other.seqno > one.seqno);
     for (Server& other : all_) other.other_rows = other.other_rows || (one.in_ddl && !other.gives_up_all && other.history == one.history && other.seqno == one.seqno);
@@ -368,6 +373,8 @@ void Servers::be_in_view(Members view) {
     if (!has(view, i)) continue;
     Server& one = all_[i];
     one.last_view = view;
+    one.has_early_copy = false;
+    one.recorded = 0;
     one.companions = {one.node};
     std::size_t next = 0;
     for (std::size_t other = 0; other < size_; ++other) {
@@ -470,6 +477,8 @@ void Servers::force_primary(std::size_t i) {
   one.companions = {one.node};
 }
 
+void Servers::dispute(std::size_t i) { all_[i].disputed = took_risks_ = true; }
+
 void Servers::restore(std::size_t i, bool with_traces) {
   for (std::size_t other = 0; other < size_; ++other) stop(other);
   Server& one = all_[i];
@@ -564,8 +573,9 @@ void Servers::write(Key& key) const {
     const Server& one = all_[i];
     key.put(static_cast<std::uint8_t>(one.installed | one.released << 1 | one.gives_up_all << 2 | one.other_rows << 3 | one.up << 4 | one.given_up << 5 | one.fenced << 6),
             static_cast<std::uint8_t>(one.in_ddl | one.forced << 1 | one.restored << 2 | one.wanted << 3 | one.interrupted << 4 | one.emptied << 5 | one.drained << 6),
-            static_cast<std::uint8_t>(one.last_copy | one.no_room << 1 | one.chosen << 2 | one.may_discard << 3 | one.job.cannot_swap << 4 | one.chosen_to_start << 5),
-            one.verdict, one.rebuilt, one.job.id, one.job.state, one.origin,
+            static_cast<std::uint8_t>(one.last_copy | one.no_room << 1 | one.chosen << 2 | one.may_discard << 3 | one.job.cannot_swap << 4 | one.chosen_to_start << 5 |
+                                      one.has_early_copy << 6 | one.disputed << 7),
+            one.recorded, one.verdict, one.rebuilt, one.job.id, one.job.state, one.origin,
             one.starts, one.phase, one.history, one.seqno, one.own_seqno, one.peers, one.last_view, one.config, one.grant, one.emergency,
             one.disk, one.synced_as, one.node, one.started_by, one.boot, one.companions);
   }

@@ -44,6 +44,9 @@ struct Server {
   bool given_up = false;                             // an operator goes on without all that is on this disk
   bool drained = false;                              // proxies send it no clients
   bool fenced = false;                               // it can join, but fails each bootstrap
+  bool has_early_copy = false;                       // of its view: later components may have followed
+  bool disputed = false;                             // it has reported rows of its own, which only an operator may give up
+  Members recorded = 0;                              // if any: its watcher saw these write the row at which the others' records begin
   enum class Verdict : std::uint8_t { none, outvoted, tied };
   Verdict verdict = Verdict::none;                   // why Galera has rejected the data
   bool last_copy = false;                            // it may have rows that are nowhere else
@@ -136,6 +139,7 @@ class Servers {
   void slow_down(Transfer method) { transfer_ = method; }
   void begin_ddl(Members whom);                      // just before the power fails
   void force_primary(std::size_t i);                 // as it is found afterwards: it was Primary alone, and took a row
+  void dispute(std::size_t i);
   void restore(std::size_t i, bool with_traces);     // stops all servers first
   enum class JobEnd : std::uint8_t { done, failed, cannot_swap };
   void finish_job(std::size_t i, JobEnd end);

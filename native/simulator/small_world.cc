@@ -43,7 +43,7 @@ SmallWorld::SmallWorld(const Plans& plans, const Bounds& bounds) : bounds_(bound
   }
   start_.left = bounds;
   if (bounds.restarts > 0) start_.servers.count_starts();
-  if (bounds.absences > 0 && bounds.formed != 11) start_.servers.report_views(Servers::Watched::alone);
+  if (bounds.absences > 0 && static_cast<Start>(bounds.formed) != Start::never_seen_with_view) start_.servers.report_views(Servers::Watched::alone);
   std::vector<Fault> faults;
   declare_cluster(start_, 0, faults);
   PLAN_ASSERT(faults.empty());
