@@ -10,6 +10,8 @@ module Surface
     # The API shows all variables of a plan. These are promised, because `puppet galera` of 0.1.0 reads them.
     VARIABLES = %w[cluster_size decisions evidence members].freeze
     STATE = 'route GET /plan/v1/clusters/{title} response 200 application/json.state'
+    # They are null in a healthy cluster, and the recorded one has a problem.
+    NULLABLE = ['command puppet galera status json.clusters[].step'].freeze
     GAUGES = { recv_queue: 1, send_queue: 1, lag_seconds: 1, paused_percent: 1 }.freeze
 
     def initialize(tree, listing)
@@ -95,7 +97,8 @@ module Surface
     end
 
     def add_json(name, value)
-      @listing.add(name, Listing::OUTPUT, Types.of_value(value))
+      type = Types.of_value(value)
+      @listing.add(name, Listing::OUTPUT, type && NULLABLE.include?(name) ? "Optional[#{type}]" : type)
       case value
       when Hash then value.each { |key, one| add_json("#{name}.#{key}", one) }
       when Array then value.each { |one| add_json("#{name}[]", one) }

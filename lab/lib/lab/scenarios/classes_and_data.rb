@@ -15,7 +15,8 @@ module Lab
         proxy1.*) echo '{ classes: [galera::proxies], parameters: { tier: production } }' ;;
       esac
     SHELL
-    TIERS = "{ version: 5, hierarchy: [{ name: site, data_hash: yaml_data, paths: ['%{::tier}.yaml', common.yaml] }] }"
+    TIERED_HIERA =
+      "{ version: 5, hierarchy: [{ name: site, data_hash: yaml_data, paths: ['%{::tier}.yaml', common.yaml] }] }"
     TIER_KEYS = { production: 'the key of production', staging: 'the key of staging' }.freeze
 
     private
@@ -44,7 +45,7 @@ module Lab
       staging = { 'galera::member::cluster' => 'staging',
                   'galera::backups::instances' => { 'nightly' => { 'key' => TIER_KEYS[:staging] } } }
       common = { 'galera::site' => site, 'galera::clusters::instances' => clusters }
-      server.environment.write_files('hiera.yaml' => TIERS, 'manifests/site.pp' => '',
+      server.environment.write_files('hiera.yaml' => TIERED_HIERA, 'manifests/site.pp' => '',
                                      'data/staging.yaml' => staging.to_yaml, 'data/common.yaml' => common.to_yaml)
     end
 
