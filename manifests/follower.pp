@@ -55,6 +55,8 @@
 #   Dynamic settings take effect at once; for the others the members restart one at a time. Settings that are fixed when
 #   the data directory is created, such as `innodb_page_size` and `lower_case_table_names`, have an effect only before
 #   that. The format is that of `Galera::Override_options`, and a value may also be `Deferred`.
+# @param extra_options
+#   Settings that are added to `override_options`, and so to those of `galera::site`.
 # @param package_ensure
 #   `latest` or a version, to upgrade the package of the database server. Members are upgraded and restarted one at a
 #   time, while all are Synced. Default: no upgrades.
@@ -99,6 +101,7 @@ define galera::follower (
   Optional[String]                   $kept_copies_directory  = undef,
   Optional[Boolean]                  $replace_without_copy   = undef,
   Hash[String[1], Hash[String[1], Optional[Variant[Galera::Option_value, Deferred, Sensitive[Deferred], Array]]]] $override_options = galera::site('override_options', {}),
+  Optional[Hash[String[1], Hash]]    $extra_options          = undef,
 ) {
   galera::host { $title:
     ensure                 => $ensure,
@@ -118,6 +121,7 @@ define galera::follower (
     sst_tls                => $sst_tls,
     client_tls             => $client_tls,
     override_options       => $override_options,
+    extra_options          => $extra_options,
     package_ensure         => $package_ensure,
     package_name           => $package_name,
     drain_timeout          => $drain_timeout,

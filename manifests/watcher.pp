@@ -55,6 +55,8 @@ class galera::watcher (
   Optional[Variant[Galera::Address, Galera::Absolute_path]] $client_address   = undef,
   Optional[Integer[0, 300]]                                 $handover_timeout = undef,
 ) {
+  galera::checked('ip', 'health_address')
+
   $program   = '/usr/local/sbin/galera-watch'
   $directory = '/var/lib/galera-watch'
   $unit      = '/etc/systemd/system/galera-watch.service'
@@ -143,7 +145,7 @@ class galera::watcher (
           'program'                  => $program,
           'agent_runs'               => $agent_runs,
           'health_port'              => $health_port,
-          'health_address'           => galera::checked('ip', 'health_address'),
+          'health_address'           => $health_address,
           'handover_timeout'         => $handover_timeout,
           'reserve_writer'           => $reserve_writer,
           'available_when_donor'     => $available_when_donor,

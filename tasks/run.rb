@@ -43,6 +43,7 @@ class GaleraTask
     'emergency_start' => -> { emergency_start },
     'emergency_join' => -> { emergency(:emergency_join, [@parameters['line']]) },
     'exclude' => -> { change(:exclude, [@member], 'forget') },
+    'forget_replica' => -> { change(:forget_replica, [@member]) },
     'bootstrap' => -> { change(:bootstrap, [@member]) }
   }.freeze
 

@@ -50,6 +50,7 @@ RSpec.describe 'galera::member' do
                  override_options: { 'mysqld' => { 'port' => 1 } }, package_ensure: 'latest', package_name: 'server',
                  drain_timeout: 5, drain_command: 'off', undrain_command: 'on', reboot_command: 'reboot',
                  kept_copies_directory: '/srv/kept', replace_without_copy: true,
+                 extra_options: { 'mysqld' => { 'max_connections' => 9 } },
                  client_tls: { 'certificate' => '/a.pem', 'key' => '/a.key', 'names' => ['db'] } }
     for_snapshot = { source: '/srv/shop.sql', sha256: 'a' * 64, schema: 'shop', format: 'sql', timeout: 9, user: 'db' }
 

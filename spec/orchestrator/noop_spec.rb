@@ -36,6 +36,7 @@ RSpec.describe '--noop' do
       [:emergency_start, [], { prepare: true }, dry_run],
       [:emergency_start, [line], { yes: true }, dry_run],
       [:exclude, [cluster, db3], { yes: true }, dry_run],
+      [:forget_replica, [cluster, 'db4'], { yes: true }, dry_run, :report_replica],
       [:history, [cluster], { commands: true }, /no entries/],
       [:maintenance, [cluster, db3, 'on'], { reason: 'disks', yes: true }, dry_run],
       [:maintenance, [cluster, db3, 'off'], { yes: true }, dry_run],
@@ -136,6 +137,12 @@ RSpec.describe '--noop' do
     end
   end
 
+  def report_replica
+    admission = @daemon.admission('db4', 'cluster_1/replicas', 'Galera::Replica')
+    @daemon.post("#{ReusableDaemon::CLUSTER}/replicas", { admission: admission, status: { state: 'following' } }, 'db4')
+    expect_any_instance_of(PuppetX::Plan::Operator).not_to receive(:forget_replica)
+  end
+
   def stop_cluster
     members.request('stop_requests', true)
     members.await_health('stopped')
@@ -181,7 +188,7 @@ RSpec.describe '--noop' do
     environment = Puppet::Node::Environment.create(:spec, [FIXTURE_MODULES])
     allow(Puppet).to receive(:lookup).and_call_original
     allow(Puppet).to receive(:lookup).with(:current_environment).and_return(environment)
-    allow_any_instance_of(CompilerLibrary.checker).to receive(:verdict).and_return(:good)
+    allow_any_instance_of(PuppetX::Plan::Checker).to receive(:verdict).and_return(:good)
   end
 
   def write(name, text)

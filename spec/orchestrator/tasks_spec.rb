@@ -44,6 +44,14 @@ RSpec.describe 'the Bolt tasks' do
       expect([code, JSON.parse(out)['_error']]).to match([1, include('msg' => /such as 11\.8, not "x"/)])
     end
 
+    it 'forget a replica once that is confirmed' do
+      admission = daemon.admission('db4', 'cluster_1/replicas', 'Galera::Replica')
+      daemon.post("#{ReusableDaemon::CLUSTER}/replicas", { admission: admission, status: { state: 'following' } }, 'db4')
+      expect(task('forget_replica', member: 'db4')).to match([0, include('done' => false)])
+      expect(task('forget_replica', member: 'db4', confirm: true)).to match([0, include('done' => true)])
+      expect(task('forget_replica', member: 'db4')).to match([1, { '_error' => include('msg' => /it has none/) }])
+    end
+
     it 'act only if confirmed and without noop, and fail with a kind' do
       maintenance = { member: db3, action: 'begin', reason: '--noop ü', confirm: true }
       expect(task('maintenance', **maintenance, _noop: true)).to match([0, include('done' => false)])

@@ -15,7 +15,7 @@ Puppet::Face.define(:galera, '0.1.0') do
     examples <<-TEXT
       $ puppet galera forget_replica cluster_1 db4.example.com --yes
     TEXT
-    returns "A hash: 'done', 'said'."
+    returns "A hash: 'done', 'said', 'to_do_it'."
 
     shared_options :yes, :orchestrator
 
@@ -29,9 +29,12 @@ Puppet::Face.define(:galera, '0.1.0') do
 
       done = options.key?(:yes)
       api.forget_replica(cluster, replica) if done
-      { 'done' => done, 'said' => ["#{done ? 'The' : 'With --yes, the'} status no longer expects #{replica}."] }
+      { 'done' => done, 'said' => ["the status no longer expects #{replica}"], 'to_do_it' => ('add --yes' unless done) }
     end
 
-    when_rendering(:console) { |result| result['said'].join("\n") }
+    when_rendering(:console) do |result|
+      preview = result['done'] ? [] : [PuppetX::Plan::NoopActions::UNCHANGED, "to do it: #{result['to_do_it']}"]
+      (result['said'] + preview).join("\n")
+    end
   end
 end
