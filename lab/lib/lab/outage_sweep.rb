@@ -108,7 +108,9 @@ module Lab
 
     def watch_from_outside(outage)
       row = nil
-      seen = OutsideClient.watch(@setup, log_file(outage, 'client.jsonl')) { |clients| row = happen(outage, clients) }
+      seen = OutsideClient.watch(@setup, log_file(outage, 'client.jsonl'), sessions: !outage.planned?) do |clients|
+        row = happen(outage, clients)
+      end
       seen.overloaded = outage.overloaded
       row.merge(complaints: row[:complaints].merge(seen.complaints(planned: outage.planned?)),
                 misled: seen.falsely_healthy_seconds, lag: seen.proxy_lag_seconds)

@@ -27,8 +27,8 @@ module Lab
     SQL
 
     # The clients run until the block ends, on a host of their own. The block gets a lambda that returns what they have
-    # seen so far.
-    def self.watch(setup, log)
+    # seen so far. Without +sessions+, no client keeps a session that would make each drain wait.
+    def self.watch(setup, log, sessions: true)
       setup.servers.each { |machine| Status.query(machine, 'KILL USER outside') } # an earlier outage may leave locks
       setup.servers.first.run('mariadb', '--execute', SETUP)
       Network.up('client')
@@ -36,7 +36,7 @@ module Lab
         new(File.foreach(log).grep(/\n/).map { |line| JSON.parse(line) }, pools: setup.clients.fetch(:pools, {}).keys)
       end
       run(Settings::SERVER, log, overview: "#{ToldStatus::LOOPBACK}/plan/v1/overview") do
-        run('client', log, **setup.clients) { yield seen }
+        run('client', log, **(sessions ? setup.clients : setup.clients.except(:sessions))) { yield seen }
       end
       seen.call
     end

@@ -13,6 +13,8 @@ module Lab
 
     # For a member or a client to serve again
     RETURN_SECONDS = 120
+    # The default of `drain_timeout`, most of which the clients with a session use up
+    DRAIN_SECONDS = 60
 
     def call
       assign_roles
@@ -79,14 +81,14 @@ module Lab
       Shell.in_parallel(machines) { |machine| @faults.repair(machine, way) }
     end
 
-    def command(*arguments)
-      operator.galera(*arguments, '--yes', '--timeout', "#{OutageOperator::COMMAND_SECONDS}s").tap do |result|
+    def command(*arguments, seconds: OutageOperator::COMMAND_SECONDS)
+      operator.galera(*arguments, '--yes', '--timeout', "#{seconds}s").tap do |result|
         Shell.say "#{arguments.first} ends with #{result.status}: #{result.err.lines.last&.strip}" unless result.ok?
       end
     end
 
     def command!(*arguments)
-      result = command(*arguments)
+      result = command(*arguments, seconds: OutageOperator::COMMAND_SECONDS + DRAIN_SECONDS)
       raise Error, "puppet galera #{arguments.first} has failed: #{result.err}" unless result.ok?
     end
 

@@ -51,7 +51,7 @@ module Lab
       # The condition may have stopped the subject's server.
       def limit_threads(count)
         command = ['mariadb', '-e', "SET GLOBAL thread_pool_max_threads = #{count}"]
-        setup.servers.each { |one| one == subject ? one.try(*command) : one.run(*command) }
+        setup.servers.each { |one| one.name == subject.name ? one.try(*command) : one.run(*command) }
       end
     end
 
