@@ -46,7 +46,8 @@ RSpec.describe 'the Bolt tasks' do
 
     it 'forget a replica once that is confirmed' do
       admission = daemon.admission('db4', 'cluster_1/replicas', 'Galera::Replica')
-      daemon.post("#{ReusableDaemon::CLUSTER}/replicas", { admission: admission, status: { state: 'following' } }, 'db4')
+      report = { admission: admission, status: { state: 'following' } }
+      daemon.post("#{ReusableDaemon::CLUSTER}/replicas", report, 'db4')
       expect(task('forget_replica', member: 'db4')).to match([0, include('done' => false)])
       expect(task('forget_replica', member: 'db4', confirm: true)).to match([0, include('done' => true)])
       expect(task('forget_replica', member: 'db4')).to match([1, { '_error' => include('msg' => /it has none/) }])
