@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <signal.h>
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -32,6 +33,8 @@ Daemon::Daemon(const std::string& program, const std::string& directory) {
   process_ = ::fork();
   PLAN_ASSERT(file >= 0 && process_ >= 0);
   if (process_ == 0) {
+    // A load that fails exits without destructors. A daemon that outlived it would keep the pipe to the benchmark open.
+    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     ::dup2(file, STDERR_FILENO);
     ::unsetenv("JOURNAL_STREAM");
     ::execl(program.c_str(), program.c_str(), "--config", config.c_str(), nullptr);
