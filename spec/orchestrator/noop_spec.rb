@@ -138,8 +138,7 @@ RSpec.describe '--noop' do
   end
 
   def report_replica
-    admission = @daemon.admission('db4', 'cluster_1/replicas', 'Galera::Replica')
-    @daemon.post("#{ReusableDaemon::CLUSTER}/replicas", { admission: admission, status: { state: 'following' } }, 'db4')
+    @daemon.report_replica('db4', state: 'following')
     expect_any_instance_of(PuppetX::Plan::Operator).not_to receive(:forget_replica)
   end
 

@@ -45,9 +45,7 @@ RSpec.describe 'the Bolt tasks' do
     end
 
     it 'forget a replica once that is confirmed' do
-      admission = daemon.admission('db4', 'cluster_1/replicas', 'Galera::Replica')
-      report = { admission: admission, status: { state: 'following' } }
-      daemon.post("#{ReusableDaemon::CLUSTER}/replicas", report, 'db4')
+      daemon.report_replica('db4', state: 'following')
       expect(task('forget_replica', member: 'db4')).to match([0, include('done' => false)])
       expect(task('forget_replica', member: 'db4', confirm: true)).to match([0, include('done' => true)])
       expect(task('forget_replica', member: 'db4')).to match([1, { '_error' => include('msg' => /it has none/) }])

@@ -48,6 +48,11 @@ class ReusableDaemon < Daemon
     connection(certname).post(target, JSON.generate(body), 'Content-Type' => 'application/json')
   end
 
+  def report_replica(certname, status)
+    report = { admission: admission(certname, "#{TITLE}/replicas", 'Galera::Replica'), status: status }
+    parse(post("#{CLUSTER}/replicas", report, certname))
+  end
+
   def parse(response)
     raise response.body unless response.code == '200'
 
