@@ -10,6 +10,7 @@ RSpec.describe 'files/monitoring' do
   dashboard = JSON.parse(File.read(File.join(folder, 'dashboard.json')))
 
   before(:all) do
+    began = Time.now.to_i
     @cluster = FormedCluster.new
     @cluster.members.each_key { |name| @cluster.see(name) }
     @cluster.see('db1.example.com', local_state: 'Donor/Desynced', work: BackupFiles.at(Time.now.to_i))
@@ -17,6 +18,7 @@ RSpec.describe 'files/monitoring' do
                                     details: { settings: { innodb_doublewrite: 'OFF' } }, writer: 'writer')
     @cluster.see('db3.example.com', server: 'failed', cluster_status: nil, local_state: nil, sql: 'none')
     @metrics = @cluster.get('/metrics')
+    @setup_seconds = began..Time.now.to_i
   end
 
   after(:all) { @cluster.stop }
@@ -76,7 +78,7 @@ RSpec.describe 'files/monitoring' do
       'plan_orchestrator_member_run_wanted{cluster="cluster_1",member="db3.example.com"} 1'
     )
     heard = @metrics[/^plan_orchestrator_member_heard_timestamp_seconds\{.*db1.*\} (\d+)$/, 1].to_i
-    expect(heard).to be_within(60).of(Time.now.to_i)
+    expect(@setup_seconds).to cover(heard)
   end
 
   it 'has alerts for these metrics, which say what they should' do
