@@ -26,7 +26,9 @@ module NativeLibrary
     return {} if runtimes.empty?
 
     files = runtimes.map { |name| Open3.capture2('g++', "-print-file-name=#{name}").first.chomp }
-    { 'LD_PRELOAD' => files.join(' '), 'ASAN_OPTIONS' => ENV.fetch('ASAN_OPTIONS', 'detect_leaks=0') }
+    # For the options, see agent.binding in native/tests/agent/CMakeLists.txt.
+    options = ENV.fetch('ASAN_OPTIONS', 'detect_leaks=0:use_sigaltstack=0')
+    { 'LD_PRELOAD' => files.join(' '), 'ASAN_OPTIONS' => options }
   end
 
   def thread_sanitizer?

@@ -19,7 +19,8 @@ if(PLAN_TESTS AND Ruby_EXECUTABLE)
       execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-file-name=libtsan.so
                       OUTPUT_VARIABLE sanitizer OUTPUT_STRIP_TRAILING_WHITESPACE)
     endif()
+    # Ruby gives each thread its own signal stack, and ASan aborts when it tries to unmap that at the thread's end.
     set_tests_properties(agent.binding PROPERTIES
-      ENVIRONMENT "LD_PRELOAD=${sanitizer};ASAN_OPTIONS=detect_leaks=0")
+      ENVIRONMENT "LD_PRELOAD=${sanitizer};ASAN_OPTIONS=detect_leaks=0:use_sigaltstack=0")
   endif()
 endif()
