@@ -5,6 +5,7 @@ members:
   db1: { plan: galera::host, set: { host: db1, address: 10.0.0.1 } }
   db2: { plan: galera::host, set: { host: db2, address: 10.0.0.2 } }
   db3: { plan: galera::host, set: { host: db3, address: 10.0.0.3 } }
+  garb: { plan: galera::arbitrator, set: { host: garb, address: 10.0.0.4 } }
 
 resources:
   File: changed
@@ -78,6 +79,15 @@ tests:
           $all = $case[0].map |$i, $news| { [$nodes["db${$i + 1}"].host, { recent => true, seen => $up + $news }] }
           overview(Hash($all)).then |$it| { $it.health == $case[1] and "${it.problems}${it.notices}" =~ $case[2] }
         }
+
+  the 503 of an arbitrator is no problem:
+    - { run: [db1, db2, garb], event: install_complete }
+    - expect: >-
+        { server => 'running', cluster_status => 'Primary', local_state => 'Synced', client => 'served' }.then |$up| {
+          $servers = ['db1', 'db2'].map |$name| { [$nodes[$name].host, { recent => true, seen => $up }] }
+          $garb = { recent => true, seen => { server => 'running', health_port => 'fault' } }
+          overview(Hash($servers) + { $nodes['garb'].host => $garb }).health
+        } == 'healthy'
 
   a disabled agent is a notice, and is named when it is needed:
     - *formed
