@@ -36,6 +36,11 @@ RSpec.describe Gate do
     expect(out.string).to end_with("0 passed, 0 failed, 1 not run\n")
   end
 
+  it 'names the log of a command that it has stopped, which may show failures already' do
+    passes?(seconds: 1, required: [script('sleep 600'), script('true')])
+    expect(out.string).to match(/^unfinished .*sleep 600: see \S+sleep-600\nnot run .*true$/)
+  end
+
   it 'takes no result from another commit, and begins with the commands that were left out there' do
     passes?('a', others: [script('echo 1 >> order'), script('echo 2 >> order', 11)])
     passes?('b', others: [script('echo 1 >> order'), script('echo 2 >> order')])

@@ -87,9 +87,14 @@ class FullTests
 
   def line(command)
     verdict, commit, seconds = result(command).values_at('verdict', 'commit', 'seconds')
-    return "not run #{command}" unless verdict
+    return line_without_result(command) unless verdict
 
     "#{verdict.ljust(7)} #{command} (#{seconds} s, #{commit})#{": see #{path(command)}" unless verdict == 'passed'}"
+  end
+
+  # The log of a command that was stopped may already show failures.
+  def line_without_result(command)
+    File.exist?(path(command)) ? "unfinished #{command}: see #{path(command)}" : "not run #{command}"
   end
 
   def result(command)
