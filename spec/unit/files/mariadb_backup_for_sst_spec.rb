@@ -54,6 +54,13 @@ RSpec.describe 'files/mariadb-backup-for-sst' do
     end
   end
 
+  it 'moves nothing after a failed --prepare, so that the first error is reported' do
+    FileUtils.touch(position = "#{folder}/data/xtrabackup_galera_info")
+    call('--prepare', code: 2)
+    expect([call('--move-back'), File.exist?(position)]).to eq([[1, [], ''], false])
+    expect(Dir.children("#{folder}/data")).not_to include('galera-transfer-error')
+  end
+
   context 'with a release that does not log the stage BLOCK_DDL' do
     let(:stage) { 'BACKUP STAGE FLUSH' }
 
