@@ -194,6 +194,7 @@ struct Database::State {
   Clock::time_point logged_in{};
   Clock::duration limit = kPatience; // after which the talk is given up
   bool on_reserve = false;           // the connection may be the one that is reserved for administrators
+  bool stopping = false;
   Clock::time_point no_component_before{};
   std::string directory, password;   // of the watcher's account
   std::optional<std::int64_t> seqno; // of the last answer
@@ -261,7 +262,7 @@ Talk<Answer> Database::State::begin_talk() {
   for (const char* query : {kStatus, kVariables, kWaiting, kApplying}) {
     // The list of sessions is costly on a busy server, and matters only while nothing commits.
     const bool lists_sessions = query == kWaiting || query == kApplying;
-    if (lists_sessions && number(rows, "wsrep_last_committed") != seqno) break;
+    if (lists_sessions && (stopping || number(rows, "wsrep_last_committed") != seqno)) break;
     if (query == kWaiting && number(rows, "Threads_running").value_or(0) < 2) continue;
     if (query == kApplying && number(rows, "wsrep_local_recv_queue").value_or(0) == 0) continue;
     Operation<int> question = ask(query);
@@ -314,7 +315,8 @@ Answer Database::State::go_on(Clock::duration patience) {
   return answer;
 }
 
-Answer Database::ask(int pid) {
+Answer Database::ask(int pid, bool stopping) {
+  state_->stopping = stopping;
   const std::string password = watch_password(state_->directory);
   if (std::exchange(state_->password, password) != password || pid != state_->pid) {
     state_->hang_up();

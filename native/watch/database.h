@@ -23,7 +23,8 @@ class Database {
   // `pid`: the process of the server; 0 when none runs. A server that let nobody in is not asked again until retry(), or
   // for five minutes, because it writes each such attempt into its log. One that does not answer is asked again on a new
   // connection, at growing intervals. In between, `descriptor()` is ready when its answer comes.
-  Answer ask(int pid);
+  // `stopping`: the sessions are not listed. That writes temporary tables, so a hung shutdown would seem to advance.
+  Answer ask(int pid, bool stopping = false);
   void retry();
   // After an answer: the Primary component that the server's tables show. Nothing if they cannot be read at once.
   [[nodiscard]] std::optional<Component> read_component();

@@ -138,7 +138,7 @@ AgentState Observer::State::look_at_agent() {
 Answer Observer::State::ask_server(const Unit& server) {
   const int pid = server.main_pid;
   silence_meter.record_cpu(cpu_time_of(pid), Clock::now());
-  Answer answer = database.ask(pid);
+  Answer answer = database.ask(pid, server_state(server, true) == Server::stopping);
   silence_meter.record_cpu(cpu_time_of(pid), Clock::now());
   // A server that refuses or closes the connection is not merely slow.
   const bool waits = answer.sql != Sql::silent || answer.connections_full || database.descriptor() >= 0;

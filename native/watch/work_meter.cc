@@ -8,6 +8,7 @@ namespace {
 // More than an idle or deadlocked server needs; see lib/puppet_x/galera/system/activity.rb.
 constexpr std::int64_t kCpuMsPerSecond = 50;
 constexpr std::int64_t kBytesPerSecond = 4096;
+constexpr std::int64_t kShutdownBytesPerSecond = 131072;
 constexpr std::int64_t kMaxPages = std::int64_t{1} << 32;
 constexpr std::int64_t kPageBytes = 16384;  // InnoDB's default
 
@@ -20,8 +21,9 @@ bool has_advanced(const LongWork& before, const LongWork& now, std::int64_t elap
     const auto earlier = before.disk_waits.find(wait.first);
     return earlier != before.disk_waits.end() && earlier->second != wait.second;
   };
+  const std::int64_t least_bytes = (now.task == "shutdown" ? kShutdownBytesPerSecond : kBytesPerSecond) * elapsed;
   return now.cpu_ms - before.cpu_ms > kCpuMsPerSecond * elapsed ||
-         now.read_bytes + now.written_bytes - before.read_bytes - before.written_bytes > kBytesPerSecond * elapsed ||
+         now.read_bytes + now.written_bytes - before.read_bytes - before.written_bytes > least_bytes ||
          std::ranges::any_of(now.disk_waits, served);
 }
 

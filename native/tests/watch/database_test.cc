@@ -47,6 +47,18 @@ TEST_F(DatabaseTest, ReadsWhatTheServerSays) {
   EXPECT_THAT(server_.logins(), ElementsAre("root"));
 }
 
+TEST_F(DatabaseTest, ListsNoSessionsOfAServerThatStops) {
+  server_.set("Threads_running", "3");
+  server_.set("wsrep_local_recv_queue", "70");
+  server_.set("waiting_sessions", "2");
+  server_.set("applied_rows", "5");
+  ask();
+  const Counters stalled = ask().counters;
+  EXPECT_EQ(stalled.waiting_sessions, 2);
+  EXPECT_EQ(stalled.applied_rows, 5);
+  EXPECT_EQ(database_.ask(::getpid(), true).counters, Counters{.recv_queue = 70});
+}
+
 TEST_F(DatabaseTest, KnowsWhatMeansUnknown) {
   server_.set("wsrep_last_committed", "18446744073709551615");
   server_.set("wsrep_cluster_state_uuid", "00000000-0000-0000-0000-000000000000");

@@ -83,8 +83,8 @@ TEST(WorkMeter, CountsTheTimeSinceTheLastProgress) {
   WorkMeter meter;
   LongWork work{.task = "shutdown", .pid = 7, .written_bytes = 500, .disk_waits = {{"8", 1}}};
   EXPECT_TRUE(meter.measure(work, 0, at(0)).empty());
-  work.written_bytes += 1'000'000;
-  EXPECT_EQ(meter.measure(work, 0, at(20)).at("written_bytes"), 1'000'000);
+  work.written_bytes += 10'000'000;
+  EXPECT_EQ(meter.measure(work, 0, at(20)).at("written_bytes"), 10'000'000);
   work.cpu_ms += 200;
   work.written_bytes += 4096;
   EXPECT_EQ(meter.measure(work, 0, at(30)).at("idle_seconds"), 10);
@@ -92,6 +92,17 @@ TEST(WorkMeter, CountsTheTimeSinceTheLastProgress) {
   EXPECT_EQ(meter.measure(work, 0, at(40)).at("idle_seconds"), 0);
   work.pid = 9;
   EXPECT_TRUE(meter.measure(work, 0, at(50)).empty());
+}
+
+TEST(WorkMeter, TakesAMonitorsTemporaryTablesForNoProgressOfAShutdown) {
+  const auto idle_seconds = [](const char* task, std::int64_t bytes_per_second) {
+    WorkMeter meter;
+    EXPECT_TRUE(meter.measure(LongWork{.task = task, .pid = 7}, 0, at(0)).empty());
+    return meter.measure(LongWork{.task = task, .pid = 7, .written_bytes = 30 * bytes_per_second}, 0, at(30)).at("idle_seconds");
+  };
+  EXPECT_EQ(idle_seconds("shutdown", 33'000), 30);
+  EXPECT_EQ(idle_seconds("shutdown", 163'840), 0);
+  EXPECT_EQ(idle_seconds("transfer", 33'000), 0);
 }
 
 TEST(WorkMeter, EstimatesByThePagesThatAreLoggedOrRead) {

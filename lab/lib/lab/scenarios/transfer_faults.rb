@@ -8,8 +8,16 @@ module Lab
               "INSERT INTO shop.ballast SELECT seq, REPEAT('x', 50000) FROM shop.seq_1_to_400"
     # The share of the InnoDB files that has arrived. Without one, all has, and the joiner is not ready yet.
     TRANSFER_MOMENTS = { 'early' => 0.05, 'late' => 0.9, 'at the end' => nil }.freeze
+    TRANSFER_HOLD = '/run/lab-transfer-hold'
 
     private
+
+    # The server joins the group, but asks for no transfer while TRANSFER_HOLD exists.
+    def start_without_transfer(machine)
+      machine.run('touch', TRANSFER_HOLD)
+      machine.run('sed', '-i', "2i while [ -e #{TRANSFER_HOLD} ]; do sleep 0.1; done", '/usr/bin/wsrep_sst_rsync')
+      machine.run('systemctl', 'start', '--no-block', Settings::MARIADB_UNIT)
+    end
 
     def bytes_received(machine)
       Integer(File.read("/proc/#{machine.leader}/net/dev")[/eth0: *(\d+)/, 1])
@@ -66,6 +74,27 @@ module Lab
       as_root(member(1), 'SET GLOBAL wsrep_desync = OFF')
       expect_back_by_itself(ledger, restarts: 0..0)
       expect server_journal(member(2)).match?(/restart required.*Local state: 0{8}/m), 'db2 has kept its doubtful data'
+    end
+  end
+
+  # The same mistake of Galera leaves a gap after an IST. db2's applier waits for the missing writes, and its shutdown
+  # waits for the applier.
+  Scenario.define 'donor-just-joined-ist', 'an incremental transfer ends early, and the shutdown hangs: it is killed' do
+    with_workload do |workload|
+      self.class.spoilt = true
+      [3, 2].each { |number| stop_database(member(number)) }.each.with_index(2) do |number, size|
+        start_without_transfer(member(number))
+        wait_for_size(member(1), size)
+        workload.wait_for_rows(20)
+      end
+      member(3).run('rm', Scenario::TRANSFER_HOLD)
+      await_journal(member(3), Settings::MARIADB_UNIT, /Synchronized with group(?!.*-> JOINER)(?!.*Normal shutdown)/m)
+      as_root(member(1), 'SET GLOBAL wsrep_desync = ON')
+      member(2).run('rm', Scenario::TRANSFER_HOLD)
+      await_journal(member(2), Settings::MARIADB_UNIT, /IST didn't contain all write sets/)
+      as_root(member(1), 'SET GLOBAL wsrep_desync = OFF')
+      expect_back_by_itself(workload, restarts: 0..0)
+      await_journal(member(2), Scenario::AGENT_RUN, /no progress for 10 seconds while it stops, and is killed/)
     end
   end
 

@@ -43,7 +43,7 @@ module PuppetX
 
           # Until the server or the drain ends. systemd ignores the request while the unit is not stopping.
           def extend_while_active(pid, marker)
-            activity = Activity.new(pid, limit: STALL_SECONDS)
+            activity = Activity.new(pid, limit: STALL_SECONDS, shutdown: true)
             while File.exist?("/proc/#{pid}") && File.exist?(marker)
               request_time(pid) unless activity.stalled?
               Kernel.sleep(POLL)

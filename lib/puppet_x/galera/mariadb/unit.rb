@@ -156,7 +156,7 @@ module PuppetX
       end
 
       def finish_stop(patience)
-        return if wait_while_active(patience) { |now| stopped?(now) }
+        return if wait_while_active(patience, shutdown: true) { |now| stopped?(now) }
 
         Puppet.warning("#{name} has made no progress for #{patience} seconds while it stops, and is killed")
         kill
@@ -212,10 +212,10 @@ module PuppetX
       end
 
       # True as soon as the block accepts the unit's state; false after +patience+ seconds without progress.
-      def wait_while_active(patience)
+      def wait_while_active(patience, shutdown: false)
         began = Command.monotonic
         now = look
-        activity = Activity.new(limit: patience) { now.pids }
+        activity = Activity.new(limit: patience, shutdown: shutdown) { now.pids }
         until yield(now)
           return false if activity.stalled?
 

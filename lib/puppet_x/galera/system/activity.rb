@@ -15,6 +15,9 @@ module PuppetX
       CPU_SHARE = 0.05
       LEAST_CPU_SECONDS = 0.025
       BYTES_PER_SECOND = 4096
+      # A server that hangs in its shutdown still answers clients that are connected, such as a monitor. Each query of
+      # the process list writes a temporary table of 16 kB. A shutdown that advances writes many pages a second.
+      SHUTDOWN_BYTES_PER_SECOND = 131_072
       LONGEST_INTERVAL = 10.0
 
       # The kernel's counters at one moment.
@@ -82,13 +85,13 @@ module PuppetX
         end
 
         # Also true if that cannot be seen.
-        def advanced_since?(earlier)
+        def advanced_since?(earlier, bytes_per_second = BYTES_PER_SECOND)
           seconds = time - earlier.time
           now = bytes
           before = earlier.bytes
           return true unless now && before
 
-          now - before >= BYTES_PER_SECOND * seconds ||
+          now - before >= bytes_per_second * seconds ||
             cpu_seconds - earlier.cpu_seconds >= [CPU_SHARE * seconds, LEAST_CPU_SECONDS].max.to_f ||
             waits.any? { |thread, count| earlier.waits.fetch(thread, count) != count }
         end
@@ -102,9 +105,11 @@ module PuppetX
       attr_reader :interval
 
       # +limit+: seconds without progress that make a stall. If the processes change, a block returns their IDs.
-      def initialize(*pids, limit:, &current)
+      # +shutdown+: they are a database server that has to stop.
+      def initialize(*pids, limit:, shutdown: false, &current)
         @pids = current || -> { pids }
         @limit = limit
+        @bytes_per_second = shutdown ? SHUTDOWN_BYTES_PER_SECOND : BYTES_PER_SECOND
         @interval = (limit / 4.0).clamp(0.0, LONGEST_INTERVAL)
         @sampled = @advanced = Activity.now
       end
@@ -126,7 +131,7 @@ module PuppetX
         earlier = @last
         @last = current = Sample.of(@pids.call)
         @sampled = current.time
-        @advanced = current.time if earlier.nil? || current.advanced_since?(earlier)
+        @advanced = current.time if earlier.nil? || current.advanced_since?(earlier, @bytes_per_second)
       end
     end
   end

@@ -29,13 +29,13 @@ RSpec.describe PuppetX::Galera::Unit do
   end
 
   # A fake clock, on which each poll takes ten seconds. The unit is +before+ until +ends+, or until it is killed.
-  def works(before, stalls:, ends: 5000, after: state('inactive'))
+  def works(before, stalls:, ends: 5000, after: state('inactive'), bytes_per_second: 0)
     @time = 0.0
     shown.replace([before])
     allow(PuppetX::Galera::Command).to receive(:monotonic) { @time }
     allow(PuppetX::Galera::Activity).to receive(:now) { @time }
     sample = PuppetX::Galera::Activity::Sample
-    allow(sample).to receive(:of) { sample.new(@time, [@time, stalls].min, 0, {}) }
+    allow(sample).to receive(:of) { sample.new(@time, [@time, stalls].min, @time * bytes_per_second, {}) }
     allow(Kernel).to receive(:sleep) do
       @time += 10
       shown.replace([after]) if @time >= ends
@@ -170,6 +170,19 @@ RSpec.describe PuppetX::Galera::Unit do
     expect(Puppet).to receive(:warning).with(/no progress for 900 seconds/)
     unit.stop(patience: 900)
     expect([commands, @time]).to eq([%w[stop kill], 2910])
+  end
+
+  it "kills a shutdown that only writes the temporary tables of a monitor's queries" do
+    works(state('active', pid: Process.pid), stalls: 0, bytes_per_second: 33_000)
+    expect(Puppet).to receive(:warning).with(/no progress for 60 seconds/)
+    unit.stop(patience: 60)
+    expect(commands).to eq(%w[stop kill])
+  end
+
+  it 'lets a shutdown write ten pages a second' do
+    works(state('active', pid: Process.pid), stalls: 0, bytes_per_second: 163_840)
+    unit.stop(patience: 60)
+    expect([commands, @time]).to eq([%w[stop], 5000])
   end
 
   it 'cancels work although it advances' do
