@@ -83,7 +83,8 @@ RSpec.describe 'files/mariadb-backup-for-sst' do
       touch('12:00', name)
       expect(call('--backup')).to match([1, %w[data galera-schema-changed], /may have changed/])
       expect(call('--prepare')).to match([1, [], /may have changed/])
-      expect(Dir.children("#{folder}/.sst")).to eq(%w[galera-schema-changed])
+      expect(Dir.children("#{folder}/.sst")).to eq([])
+      expect(File.read("#{folder}/galera-schema-changed")).to include('may have changed')
     end
   end
 end

@@ -57,6 +57,11 @@ RSpec.describe 'files/pace-transfers' do
     expect(record).to include('error' => '')
   end
 
+  it "finds the donor's error after the script has removed its folder" do
+    File.write("#{folder}/galera-schema-changed", 'Access denied')
+    expect(record).to include('side' => 'donor', 'cause' => 'account')
+  end
+
   it 'reads the last start in an error log, and quotes no row' do
     File.write("#{folder}/journal", '')
     start = "Starting MariaDB 10.11.19 as process 7\n"
