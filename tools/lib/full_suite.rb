@@ -30,7 +30,7 @@ module FullSuite
     /sanitized_searches/ => 90,
     /sanitizers|--pairs|tag long|pause current/ => 30,
     /outages --|test-on|slow-recovery-and/ => 15,
-    /record-reports|searches|long_specs|upstream|ctest|test-transfer|test-proxy|with-history/ => 10,
+    /record-reports|searches|long_specs|upstream|ctest|test-transfer|test-proxy|with-history|production\z/ => 10,
     /-fails-\w+\z|second-site|one-of-each|restore-po|bucket_pause|differential|replica_cuts/ => 10,
     /\Atools|unfit-member|faults-and|turns-with|zones/ => 5,
     /upgrade|how-to|standby|keys-|site-[lrm]|-from-0|manifest-of|-outages|cluster-life/ => 5,
