@@ -98,7 +98,8 @@ TEST(WorkMeter, TakesAMonitorsTemporaryTablesForNoProgressOfAShutdown) {
   const auto idle_seconds = [](const char* task, std::int64_t bytes_per_second) {
     WorkMeter meter;
     EXPECT_TRUE(meter.measure(LongWork{.task = task, .pid = 7}, 0, at(0)).empty());
-    return meter.measure(LongWork{.task = task, .pid = 7, .written_bytes = 30 * bytes_per_second}, 0, at(30)).at("idle_seconds");
+    const LongWork later{.task = task, .pid = 7, .written_bytes = 30 * bytes_per_second};
+    return meter.measure(later, 0, at(30)).at("idle_seconds");
   };
   EXPECT_EQ(idle_seconds("shutdown", 33'000), 30);
   EXPECT_EQ(idle_seconds("shutdown", 163'840), 0);
