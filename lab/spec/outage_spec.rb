@@ -89,13 +89,6 @@ RSpec.describe Lab::OutagePlan do
     expect(drawn.first(all.transpose.map { |list| list.uniq.size }.max).flatten).to include(*all.flatten.uniq)
   end
 
-  it 'takes a pair for a known fault only if that explains each broken rule' do
-    stub_const('Lab::Pair::KNOWN', [{ 'fault' => 'locks', 'pairs' => '*+{backup,rebuild}', 'rules' => %w[pools] }])
-    one, other = described_class.new(1).pairs(1..2, %w[dead_watcher+backup dead_watcher+switchover])
-    expect([one.known_faults(%i[pools]), one.known_faults(%i[pools rows]), other.known_faults(%i[pools])])
-      .to eq([%w[locks], [], []])
-  end
-
   it 'draws outages for a cluster of one' do
     expect(plan(seed: 1, members: 1).map { |outage| outage.departures.map(&:name) }.uniq).to eq([['db1']])
   end

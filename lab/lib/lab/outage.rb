@@ -72,14 +72,6 @@ module Lab
       false
     end
 
-    def known_faults(_rules)
-      []
-    end
-
-    def must_fail?
-      false
-    end
-
     def departures
       groups.flatten
     end

@@ -12,7 +12,7 @@ module Lab
     # Runs of all members within which nothing changes any more.
     LAST_RUNS = 4
     # Rules about the time until the cluster was whole again. If only these are broken, the next outage can use it.
-    TRANSIENT = %i[members overview status pools proxy reads transactions known].freeze
+    TRANSIENT = %i[members overview status pools proxy reads transactions].freeze
 
     def initialize(outages, seed)
       @outages = outages
@@ -32,7 +32,7 @@ module Lab
         @outages.map { |outage| judge_and_report(outage) }
       end
       Shell.puts_locked(summary(rows))
-      rows.none? { |row| verdict(row) == :FAILED }
+      rows.all? { |row| passed?(row) }
     ensure
       @cluster.remove([*@setup&.replica])
     end
@@ -46,17 +46,13 @@ module Lab
     def judge_and_report(outage)
       row = judge(outage).merge(outage: outage)
       row[:complaints].reject! { |_rule, texts| texts.empty? }
-      row[:complaints][:known] = ['it has passed: remove its fault'] if row[:complaints].empty? && outage.must_fail?
-      row[:known] = outage.known_faults(row[:complaints].keys)
       keep_journals(outage) if row[:complaints].any?
       @spoilt = (row[:complaints].keys - TRANSIENT).any?
       row.tap { Shell.puts_locked(line(row)) }
     end
 
-    def verdict(row)
-      return :passed if row[:complaints].empty?
-
-      row[:known].any? ? :known : :FAILED
+    def passed?(row)
+      row[:complaints].empty?
     end
 
     def judge(outage)
@@ -169,7 +165,7 @@ module Lab
     def line(row)
       head = format('%<number>3d %<text>s:', number: row[:outage].number, text: row[:outage])
       broken = row[:complaints].flat_map { |rule, texts| texts.map { |text| "[#{rule}] #{text}" } }
-      result = [[verdict(row), *row[:known]].join(': '), *broken].join("\n      ")
+      result = [passed?(row) ? 'passed' : 'FAILED', *broken].join("\n      ")
       return "#{head} #{result}" unless row[:rows]
 
       back = row[:seconds] ? format('whole in %<seconds>.1f s', seconds: row[:seconds]) : 'never whole'
@@ -187,12 +183,12 @@ module Lab
        format('%<bootstraps>d bootstraps, %<rows>d transactions acknowledged, longest gap %<gap>.1f s',
               bootstraps: judged.sum { |row| row[:bootstraps] }, rows: judged.sum { |row| row[:rows] },
               gap: judged.map { |row| row[:gap] }.max.to_f),
-       misled_line(judged), "seed #{@seed}", *count_lines(rows)].join("\n")
+       misled_line(judged), "seed #{@seed}", count_line(rows)].join("\n")
     end
 
-    def count_lines(rows)
-      passed, known, failed = %i[passed known FAILED].map { |wanted| rows.count { |row| verdict(row) == wanted } }
-      [*("#{known} met a known fault" if known.positive?), "#{passed} passed, #{failed} failed"]
+    def count_line(rows)
+      passed = rows.count { |row| passed?(row) }
+      "#{passed} passed, #{rows.size - passed} failed"
     end
 
     def misled_line(rows)

@@ -1,6 +1,5 @@
 # frozen_string_literal: true
 
-require 'yaml'
 require_relative 'outage'
 require_relative 'pair_course'
 
@@ -10,7 +9,6 @@ module Lab
     CONDITIONS = PairConditions.public_instance_methods.sort.freeze
     PLANNED = PairEvents::PlannedWork.public_instance_methods.sort.freeze
     EVENTS = (PairEvents::Failures.public_instance_methods.sort + PLANNED).freeze
-    KNOWN = YAML.safe_load(File.read(File.join(Settings.project_dir, 'lab/known-faults.yaml'))).freeze
 
     attr_reader :condition, :event
     # It depends on which member is the writer.
@@ -56,17 +54,6 @@ module Lab
 
     def restarts
       planned? ? (0..0) : (0..1)
-    end
-
-    # The faults that explain why it has broken all of these rules. It is empty if one rule remains unexplained.
-    def known_faults(rules)
-      own = KNOWN.select { |fault| File.fnmatch?(fault['pairs'], to_s, File::FNM_EXTGLOB) }
-      found = rules.map { |rule| own.find { |fault| fault['rules'].include?(rule.to_s) } }
-      found.all? ? found.uniq.map { |fault| fault['fault'] } : []
-    end
-
-    def must_fail?
-      KNOWN.any? { |fault| fault['example'] == to_s }
     end
 
     def to_s
