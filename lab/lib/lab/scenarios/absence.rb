@@ -8,15 +8,22 @@ module Lab
   class Scenario
     private
 
-    def survivors
-      [member(1), member(2)]
+    # The member that is away: db3, unless the scenario has chosen another one.
+    attr_writer :absentee
+
+    def absentee
+      @absentee || member(3)
     end
 
-    # The block takes db3 away. The others go on until their watchers have recorded that.
-    def go_on_without_third(ledger)
+    def survivors
+      cluster.members.reject { |machine| machine.name == absentee.name }
+    end
+
+    # The block takes the absentee away. The others go on until their watchers have recorded that.
+    def go_on_without_absentee(ledger)
       ledger.wait_for_rows(ROWS)
       yield
-      Shell.wait_until('the others to go on without db3', seconds: NOTICED_SECONDS) do
+      Shell.wait_until("the others to go on without #{absentee.name}", seconds: NOTICED_SECONDS) do
         survivors.all? do |machine|
           JSON.parse(machine.run('cat', '/var/lib/galera-watch/components.json')).last['members'].size == 2
         end
@@ -34,8 +41,8 @@ module Lab
 
     def await_survivors
       from = Shell.now
-      Shell.wait_until('db1 and db2 to serve', seconds: REPAIR_SECONDS, every: 0.5) { Status.whole?(survivors) }
-      note "db1 and db2 serve after #{(Shell.now - from).round} s"
+      Shell.wait_until('the survivors to serve', seconds: REPAIR_SECONDS, every: 0.5) { Status.whole?(survivors) }
+      note "#{names(survivors)} serve after #{(Shell.now - from).round} s"
     end
 
     def expect_survivors_to_serve(ledger)
@@ -45,27 +52,33 @@ module Lab
   end
 end
 
-Lab::Scenario.define 'absent-in-repair', 'one is away: the others come back after clean stops, and after a crash' do
+Lab::Scenario.define 'absent-in-repair', 'role 0 is away: the others come back after clean stops, and after a crash' do
   with_ledger do |ledger|
-    go_on_without_third(ledger) { cut(member(3)) }
+    complete_address_lists
+    self.absentee = member_with_role(0)
+    first, second = survivors
+    go_on_without_absentee(ledger) { cut(absentee) }
+    codes = run_on(survivors).map(&:code)
+    expect codes == [0, 0], "the agent runs of the others ended with #{codes}, although nothing had to change"
     reboot_survivors(ledger)
     expect_survivors_to_serve(ledger)
     expect_ok run_on(survivors)
-    cut(member(2))
-    wait_for_component(member(1), 'non-Primary')
-    member(1).shut_down
+    cut(second)
+    wait_for_component(first, 'non-Primary')
+    first.shut_down
     boot(*survivors)
     expect_survivors_to_serve(ledger)
-    boot(member(3))
+    boot(absentee)
     expect_back_by_itself(ledger, restarts: 2..2)
     expect_ok run_together
-    expect kept_copies_of(member(3)).empty?, 'db3 has taken a full transfer, although it had no rows of its own'
+    expect kept_copies_of(absentee).empty?,
+           "#{absentee.name} has taken a full transfer, although it had no rows of its own"
   end
 end
 
 Lab::Scenario.define 'absent-returns-in-start', 'the absent member boots when the cluster has just skipped it' do
   with_ledger do |ledger|
-    go_on_without_third(ledger) { cut(member(3)) }
+    go_on_without_absentee(ledger) { cut(member(3)) }
     reboot_survivors(ledger)
     Lab::Shell.wait_until('a round to begin', seconds: Lab::Scenario::REPAIR_SECONDS) do
       !File.exist?(File.join(member(1).disk, 'var/lib/galera-member/released'))
@@ -77,7 +90,7 @@ end
 
 Lab::Scenario.define 'absent-behind-partition', 'the absent member runs without a network, and rejoins afterwards' do
   with_ledger do |ledger|
-    go_on_without_third(ledger) { Lab::Network.unplug('db3') }
+    go_on_without_absentee(ledger) { Lab::Network.unplug('db3') }
     reboot_survivors(ledger)
     expect_survivors_to_serve(ledger)
     expect component(member(3)) == 'non-Primary', 'db3 is not waiting for the others'
@@ -104,7 +117,7 @@ end
 Lab::Scenario.define 'absent-after-old-images', 'the two come from images of a time without db3, and wait for it' do
   state = Lab::Scenario::MACHINE_STATE.join(' ')
   with_ledger do |ledger|
-    go_on_without_third(ledger) { cut(member(3)) }
+    go_on_without_absentee(ledger) { cut(member(3)) }
     survivors.reverse_each(&:shut_down)
     survivors.each { |one| Lab::Shell.run('sh', '-ec', "cd #{one.disk}; tar --numeric-owner -Scf old.tar #{state}") }
     boot(*cluster.members)

@@ -98,25 +98,3 @@ Lab::Scenario.define 'two-agents-at-once', 'a second agent on a member is refuse
     expect_back(ledger, restarts: 1..1)
   end
 end
-
-Lab::Scenario.define 'leader-gone', 'role 0 is gone: the others live on, and after an outage wait for it' do
-  manual_runs
-  with_ledger do |ledger|
-    gone = member_with_role(0)
-    others = cluster.members.reject { |machine| machine.name == gone.name }
-    cut(gone)
-    ledger.wait_for_rows(Lab::Scenario::ROWS)
-    2.times do
-      runs = keep(cluster.run(others))
-      expect_ok runs
-      expect runs.map(&:code) == [0, 0], "runs of the others changed something: #{runs.map(&:code)}"
-    end
-    ledger.wait_for_rows(Lab::Scenario::ROWS)
-    stop_one_after_another(ledger, others)
-    boot(*others)
-    runs = run_in_vain(*others)
-    boot(gone)
-    expect_back(ledger, restarts: 1..1)
-    expect_waiting_for(runs, gone.certname)
-  end
-end
