@@ -26,22 +26,16 @@ module Lab
   end
 end
 
-Lab::Scenario.define 'misspelt-setting', 'a misspelt setting at the first start; corrected, the cluster forms' do
+Lab::Scenario.define 'first-start-fails-late',
+                     'the first start fails for a misspelt setting, then after Galera has begun: one try, no birth' do
   manual_runs
-  fresh_cluster('member_parameters' => { 'wait' => Lab::Scenario::SHORT_WAIT,
-                                         'override_options' => { 'mysqld' => Lab::Scenario::MISSPELT } })
-  expect_named(run_together, 'max_conections')
-  change({})
-  expect_ok run_together
-  expect_whole(restarts: 0..1)
-end
-
-Lab::Scenario.define 'first-start-fails-late', 'the first start fails after Galera has begun: one try, no birth' do
-  manual_runs
-  late = { 'init_file' => '/nowhere.sql' }
-  fresh_cluster('member_parameters' => { 'wait' => Lab::Scenario::SHORT_WAIT,
-                                         'override_options' => { 'mysqld' => late } })
-  expect_named(run_together, 'nowhere.sql')
+  fresh_cluster
+  { 'max_conections' => Lab::Scenario::MISSPELT,
+    'nowhere.sql' => { 'init_file' => '/nowhere.sql' } }.each do |cause, settings|
+    change('member_parameters' => { 'wait' => Lab::Scenario::SHORT_WAIT,
+                                    'override_options' => { 'mysqld' => settings } })
+    expect_named(run_together, cause)
+  end
   change({})
   expect_ok run_together
   expect_whole(restarts: 0..1)

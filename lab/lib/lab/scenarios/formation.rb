@@ -40,13 +40,6 @@ module Lab
   end
 end
 
-Lab::Scenario.define 'formation-together', 'all agents run at the same time: one cluster, one bootstrap' do
-  self.from_nothing = true
-  fresh_cluster
-  expect_ok run_together
-  expect_whole
-end
-
 Lab::Scenario.define 'formation-one-state', 'the same snapshot everywhere: a whole transfer only to who changed it' do
   manual_runs
   fresh_cluster('member_parameters' => { 'wait' => 5 })

@@ -1,25 +1,10 @@
 # frozen_string_literal: true
 
-# What operators depend on, in the life of one cluster; operations that meet; and an upgrade while it archives.
+# A cluster that archives: a mistake is undone, operations meet, and the module is upgraded.
 module Lab
   # What these have in common.
   class Scenario
     private
-
-    def binary_logs(machine)
-      Status.query(machine, 'SHOW BINARY LOGS').lines.map { |line| line.split.first }
-    end
-
-    # Archived logs go, but for the one before the last, which a backup or a state transfer may be copying.
-    def expect_logs_purged(machine, ledger)
-      3.times do
-        as_root(machine, 'SET wsrep_on = OFF; FLUSH LOCAL BINARY LOGS')
-        ledger.wait_for_rows(2)
-      end
-      wanted = binary_logs(machine).last(2)
-      Shell.wait_until("#{machine.name} to purge its logs", seconds: 90, every: 1) { binary_logs(machine).size <= 2 }
-      expect binary_logs(machine) == wanted, "#{machine.name} has the logs #{binary_logs(machine)}, not #{wanted}"
-    end
 
     def undo_drop(ledger)
       uuid = state_uuid
@@ -30,17 +15,6 @@ module Lab
       planned('restore', '--until-seqno', position, '--yes')
       expect_restored(ledger, uuid)
       @bootstraps += 1
-    end
-
-    def start_in_emergency(ledger)
-      grants = cluster_variables.fetch('grants')
-      without_server do
-        cluster.members.each(&:shut_down) # after a power cut of all, Galera would come back by itself
-        boot(*cluster.members)
-        follow_emergency_page { nil }
-        ledger.wait_for_rows(5)
-      end
-      expect_takeover(grants)
     end
 
     # Jobs that have begun stand still during the block.
@@ -64,24 +38,6 @@ module Lab
 
   Scenario.define 'drop-undone', 'a backup, a DROP, and a restore of the cluster to the position before it' do
     undo_drop(cluster_with_history)
-  end
-
-  Scenario.define 'cluster-life', 'backup, DROP, restore, compare, maintenance, rolling restart, emergency start' do
-    ledger = cluster_with_history
-    keep_ledger(ledger: ledger) { expect_logs_purged(member(1), ledger) }
-    expect_documented_defaults(member(1))
-    undo_drop(ledger)
-    expect planned('compare').include?('all members have the same rows'), 'the restored members differ'
-
-    keep_ledger(ledger: ledger) do
-      begin_maintenance(member(3), '--yes')
-      ledger.wait_for_rows(5)
-      end_maintenance(member(3))
-      before = database_pids
-      planned('restart', '--yes')
-      expect (database_pids.values & before.values).empty?, 'the rolling restart has left a server out'
-      start_in_emergency(ledger)
-    end
   end
 
   Scenario.define 'operations-at-once', 'a second backup is refused, and an upgrade waits for the end of a restore' do

@@ -49,8 +49,8 @@ module Lab
 end
 
 # One of them has settings of its own, as members have that were there before the module.
-{ 'debian11' => 'Debian 11', 'debian12' => 'Debian 12', 'debian13' => 'Debian 13',
-  'openvox' => 'OpenVox 8', 'openvox9' => 'OpenVox 9',
+# Debian 12 is the platform of most other scenarios, and `forky` has OpenVox 9.
+{ 'debian11' => 'Debian 11', 'debian13' => 'Debian 13', 'openvox' => 'OpenVox 8',
   'el9-imitation' => 'Debian laid out as Enterprise Linux 9' }.each do |platform, name|
   Lab::Scenario.define platform, "three members with #{name} form a cluster, run again, and recover from an outage" do
     manual_runs

@@ -62,6 +62,21 @@ module Lab
       cluster.members.map { |machine| Status.wsrep(machine).fetch('wsrep_last_committed').to_i }.max
     end
 
+    def binary_logs(machine)
+      Status.query(machine, 'SHOW BINARY LOGS').lines.map { |line| line.split.first }
+    end
+
+    # Archived logs go, but for the one before the last, which a backup or a state transfer may be copying.
+    def expect_logs_purged(machine, ledger)
+      3.times do
+        as_root(machine, 'SET wsrep_on = OFF; FLUSH LOCAL BINARY LOGS')
+        ledger.wait_for_rows(2)
+      end
+      wanted = binary_logs(machine).last(2)
+      Shell.wait_until("#{machine.name} to purge its logs", seconds: 90, every: 1) { binary_logs(machine).size <= 2 }
+      expect binary_logs(machine) == wanted, "#{machine.name} has the logs #{binary_logs(machine)}, not #{wanted}"
+    end
+
     # Types the section's commands, with `position` in place of the example's, and returns what they print.
     def follow_backup_guide(heading, position: nil)
       note "as documented: #{heading}"
@@ -124,8 +139,10 @@ module Lab
   end
 end
 
-Lab::Scenario.define 'how-to-restore', 'DROP DATABASE, then docs/backup.md to the letter; what is refused' do
+Lab::Scenario.define 'how-to-restore', 'purged logs, DROP DATABASE, docs/backup.md to the letter; what is refused' do
   ledger = cluster_with_history
+  keep_ledger(ledger: ledger) { expect_logs_purged(member(1), ledger) }
+  expect_documented_defaults(member(1))
   uuid = state_uuid
   transfers = full_transfers
   expect Lab::Status.query(member(2), 'DROP DATABASE lab'), 'the database could not be dropped'
