@@ -40,6 +40,14 @@ RSpec.describe Lab::EarlierRelease do
   it 'is the archive that is named' do
     File.write('own.tar.gz', '')
     ENV['GALERA_LAB_EARLIER'] = File.expand_path('own.tar.gz')
-    expect(described_class.find.path).to eq(File.expand_path('own.tar.gz'))
+    expect(described_class.last.path).to eq(File.expand_path('own.tar.gz'))
+  end
+
+  it 'is the archive of its commit in a folder that is named, and is built if that has none' do
+    FileUtils.mkdir_p('archives/other')
+    File.write('archives/other/own.tar.gz', '')
+    ENV['GALERA_LAB_EARLIER'] = File.expand_path('archives')
+    expect(described_class.find('other').path).to eq(File.expand_path('archives/other/own.tar.gz'))
+    expect(content(described_class.find('earlier', project: project))).to eq('earlier')
   end
 end

@@ -4,20 +4,32 @@ require 'fileutils'
 require_relative 'release'
 
 module Lab
-  # The release that users have installed: the archive that GALERA_LAB_EARLIER names, else one built from its commit,
-  # once for all labs of the host.
+  # A release that users have installed. It is built from its commit, once for all labs of the host, unless
+  # GALERA_LAB_EARLIER names its archive, or a folder that has it as COMMIT/*.tar.gz.
   module EarlierRelease
-    COMMIT = 'b896a25'
+    # The newest release. The scenarios about an upgrade to the present code begin with it.
+    LAST = { version: '0.7.0', commit: '52f699d9' }.freeze
 
     module_function
 
-    def find(commit = COMMIT, project: Settings.project_dir)
-      named = ENV['GALERA_LAB_EARLIER'].to_s
-      return Release.new(named) unless named.empty?
+    def last
+      find(LAST[:commit])
+    end
+
+    def find(commit, project: Settings.project_dir)
+      named = named_archive(commit)
+      return Release.new(named) if named
 
       directory = File.join(Roots.dir, "release-#{commit}")
       build(commit, project, directory) unless File.directory?(directory)
       Release.new(Dir.glob(File.join(directory, '*.tar.gz')).fetch(0))
+    end
+
+    def named_archive(commit)
+      named = ENV['GALERA_LAB_EARLIER'].to_s
+      return if named.empty?
+
+      File.directory?(named) ? Dir.glob(File.join(named, commit, '*.tar.gz')).first : named
     end
 
     # Renamed at the end: one that was interrupted is never taken for a whole one.

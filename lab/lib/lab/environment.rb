@@ -73,6 +73,11 @@ module Lab
       files.each { |file, text| @machine.write(File.join(beside(name), file), text) }
     end
 
+    # Gives another environment the Hiera data that this one has now.
+    def copy_data(name)
+      @machine.run('cp', '-r', path('data'), beside(name))
+    end
+
     def remove(name)
       FileUtils.rm_rf(File.join(@machine.disk, beside(name)))
     end

@@ -8,12 +8,6 @@ module Lab
   # store, which a SavedCluster can copy. The scenario `production` has the standby and PostgreSQL. Its database
   # machines have a SiteHistory.
   class ExampleSetup < ProductionSetup
-    # Release 0.6.0 fails its transfers with that history.
-    def initialize(platforms, history: true)
-      super(platforms)
-      @history = history
-    end
-
     def declare(environment, settings: {})
       @settings = settings
       files = Environment.production_example
@@ -28,15 +22,13 @@ module Lab
     end
 
     def workload(random)
-      SiteHistory.start_job(servers.first) if @history
+      SiteHistory.start_job(servers.first)
       super
     end
 
     private
 
     def furnish
-      return super unless @history
-
       SiteHistory.give(replica, job: false)
       Shell.in_parallel(servers) { |machine| SiteHistory.give(machine, job: true) }
       super

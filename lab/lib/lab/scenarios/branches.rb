@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../earlier_release'
 require_relative '../example_setup'
 require_relative '../outside_client'
 
@@ -67,11 +68,28 @@ module Lab
     def move_in_turn(machines, environment, workload)
       machines.each do |machine|
         use_environment(machine, environment)
-        expect_ok run_on([machine])
+        expect_databases_untouched { expect_ok run_on([machine]) }
         workload.wait_for_rows(ROWS)
       end
       note await_status(/\A\S+ healthy/, /following, lag \d+ s$/, /\A(?!.*a rolling \w+ by )/m)
       planned('backup')
+    end
+
+    def expect_one_member_upgraded
+      versions = cluster.members.map { |one| one.run('/usr/local/sbin/galera-watch', '--version')[/[\d.]+/] }
+      expect versions.count(EarlierRelease::LAST[:version]) == size - 1, "the members have the releases #{versions}"
+    end
+
+    # First for a setting that needs a restart, then by the command
+    def restart_in_turn(site)
+      site.change(server.environment, 'back_log' => 99)
+      server.environment.copy_data('upgrade')
+      expect_ok run_on(cluster.members)
+      await_end_of_work
+      expect_everywhere 'SELECT @@back_log', /\A99\z/
+      before = database_pids.values
+      planned('restart', '--yes')
+      expect (database_pids.values & before).empty?, 'the rolling restart has left a server out'
     end
   end
 
@@ -79,28 +97,29 @@ module Lab
     fresh_cluster
     files = production_on_four_machines
     server.environment.branch('current', Release.find, files)
-    server.environment.branch('v6', EarlierRelease.find('dbb36783'), files)
+    server.environment.branch('last', EarlierRelease.last, files)
     server.environment.branch('v5', EarlierRelease.find('51c0743a'),
                               files.merge('manifests/site.pp' => Scenario::SITE_BY_PARAMETERS))
     cluster.members.each(&:request_certificate).each do |machine|
       machine.run(*machine.puppet, 'ssl', 'bootstrap')
       machine.run(*machine.puppet, 'facts', 'upload')
     end
-    expect_independent_catalogs('v6', 'current')
+    expect_independent_catalogs('last', 'current')
     # Puppet shares resource types between environments, and one of 0.5.0 has fewer parameters.
     %w[v5 current].each do |name|
       server.machine.run(*server.machine.puppet, 'generate', 'types', "--environment=#{name}")
     end
     expect_independent_catalogs('v5', 'current')
   ensure
-    %w[current v6 v5].each { |name| server.environment.remove(name) }
+    %w[current last v5].each { |name| server.environment.remove(name) }
   end
 
-  Scenario.define 'upgrade-through-a-branch', 'the production site leaves 0.6.0 one node at a time, and returns' do
+  Scenario.define 'upgrade-through-a-branch',
+                  'the production site leaves the last release one node at a time, restarts halfway, and returns' do
     self.class.spoilt = true
-    site = ExampleSetup.new(self.class.platforms, history: false)
+    site = ExampleSetup.new(self.class.platforms)
     server.stop_orchestrator
-    server.install_module(EarlierRelease.find('dbb36783'))
+    server.install_module(EarlierRelease.last)
     cluster.choose_platforms(site.platforms)
     site.form(cluster) do
       site.declare(server.environment)
@@ -112,7 +131,10 @@ module Lab
       machines = [server.machine, *cluster.members, *proxies.map(&:machine), site.replica]
       seen = OutsideClient.watch(site, File.join(log_dir, 'clients.jsonl')) do
         keep_ledger do |ledger|
-          move_in_turn(machines, 'upgrade', ledger)
+          move_in_turn(machines.first(2), 'upgrade', ledger)
+          expect_one_member_upgraded
+          restart_in_turn(site)
+          move_in_turn(machines.drop(2), 'upgrade', ledger)
           move_in_turn(machines.reverse, 'production', ledger)
         end
       end

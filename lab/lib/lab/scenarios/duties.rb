@@ -154,31 +154,4 @@ module Lab
       end
     end
   end
-
-  Scenario.define 'turns-with-0.5.0', 'members of that release and of this one restart in turn under load' do
-    server.install_module(EarlierRelease.find('51c0743a'))
-    generate_types('production')
-    fresh_cluster(ProxyHost::VALUES)
-    self.class.spoilt = true
-    with_proxies do
-      start_proxies
-      change(ProxyHost::VALUES.merge('extra_settings' => 'back_log = 99'))
-      server.environment.copy(Scenario::EARLIER)
-      cluster.members.drop(1).each { |one| one.run('puppet', 'config', 'set', 'environment', Scenario::EARLIER) }
-      server.install_module(Release.find)
-      generate_types('production', Scenario::EARLIER)
-      with_clients do
-        expect_ok [orchestrator_run, *run_on([proxies.first.machine]), *run_both_releases]
-        await_end_of_work
-        expect_everywhere 'SELECT @@back_log', /\A99\z/
-        note planned('restart', '--yes')
-        expect_no_faults
-      end
-      versions = cluster.members.map { |one| one.run('/usr/local/sbin/galera-watch', '--version')[/[\d.]+/] }
-      expect versions.count('0.5.0') == 2, "the members have #{versions}"
-    end
-  ensure
-    server.environment.remove(Scenario::EARLIER)
-    server.install_module(Release.find)
-  end
 end

@@ -150,19 +150,17 @@ module Lab
     end
   end
 
-  %w[members proxies].each do |first|
-    Scenario.define "upgrade-#{first}-first", 'a 0.4.0 cluster with proxies gets this release: no client notices' do
-      server.install_module(EarlierRelease.find('712d313'))
-      generate_types('production')
-      fresh_cluster(ProxyHost::VALUES)
-      self.class.spoilt = true
-      with_proxies do
-        start_proxies
-        order = [cluster.members, [server.machine], proxies.map(&:machine)]
-        with_clients { upgrade_under_load(first == 'members' ? order : order.reverse) }
-      end
-    ensure
-      server.install_module(Release.find)
+  # upgrade-through-a-branch moves the proxies after the members, so they are never the newer ones there.
+  Scenario.define 'upgrade-proxies-first', 'a 0.4.0 cluster with proxies gets this release: no client notices' do
+    server.install_module(EarlierRelease.find('712d313'))
+    generate_types('production')
+    fresh_cluster(ProxyHost::VALUES)
+    self.class.spoilt = true
+    with_proxies do
+      start_proxies
+      with_clients { upgrade_under_load([proxies.map(&:machine), [server.machine], cluster.members]) }
     end
+  ensure
+    server.install_module(Release.find)
   end
 end

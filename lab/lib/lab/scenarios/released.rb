@@ -9,7 +9,8 @@ module Lab
   class Scenario
     # The environment that goes on with the earlier release, as a site has one that tries a new module first.
     EARLIER = 'earlier'
-    # Both releases had most options in the hashes `parameters` and `snapshot`.
+    FIRST_RELEASE = { version: '0.1.0', commit: 'b896a25' }.freeze
+    # The first release had most options in the hashes `parameters` and `snapshot`.
     MEMBER_WITH_HASHES = <<~'PUPPET'
       node default {
         class { 'galera::member':
@@ -25,10 +26,7 @@ module Lab
         }
       }
     PUPPET
-    MORE_PARAMETERS = { '0.1.0' => '',
-                        '0.2.0' => "override_options => { 'mysqld' => { 'wait_timeout' => 600 } },",
-                        '0.3.0' => 'drain_timeout => 30,', '0.4.0' => 'drain_timeout => 30,',
-                        '0.5.0' => 'drain_timeout => 30,', '0.6.0' => 'drain_timeout => 30,' }.freeze
+    LATER_PARAMETERS = "override_options => { 'mysqld' => { 'wait_timeout' => 600 } }, drain_timeout => 30,"
 
     private
 
@@ -58,51 +56,50 @@ module Lab
   end
 end
 
-{ 'released-upgrade' => 'b896a25', 'released-upgrade-0.3.0' => '63d3abb' }.each do |name, commit|
-  Lab::Scenario.define name, 'an earlier release and this one in one cluster, through an outage: all rows are there' do
-    manual_runs
-    server.install_module(Lab::EarlierRelease.find(commit))
-    fresh_cluster
-    expect_ok run_together
+Lab::Scenario.define 'released-upgrade', '0.1.0 and this release in one cluster, through an outage: no row is lost' do
+  manual_runs
+  server.install_module(Lab::EarlierRelease.find(Lab::Scenario::FIRST_RELEASE[:commit]))
+  fresh_cluster
+  expect_ok run_together
+  expect_whole
+
+  keep_ledger do |ledger|
+    server.environment.copy(Lab::Scenario::EARLIER)
+    server.install_module(Lab::Release.find)
+    generate_types('production', Lab::Scenario::EARLIER)
+    note 'one member has this release, the others and the orchestrator the earlier one'
+    expect_databases_untouched { expect_ok run_both_releases }
+    note 'the orchestrator has this release, too'
+    expect_databases_untouched { expect_ok [orchestrator_run, *run_both_releases] }
     expect_whole
 
-    keep_ledger do |ledger|
-      server.environment.copy(Lab::Scenario::EARLIER)
-      server.install_module(Lab::Release.find)
-      generate_types('production', Lab::Scenario::EARLIER)
-      note 'one member has this release, the others and the orchestrator the earlier one'
-      expect_databases_untouched { expect_ok run_both_releases }
-      note 'the orchestrator has this release, too'
-      expect_databases_untouched { expect_ok [orchestrator_run, *run_both_releases] }
-      expect_whole
+    stop_one_after_another(ledger)
+    boot(*cluster.members)
+    expect_ok run_both_releases
+    expect_whole(restarts: 1..1)
+    ledger.wait_for_rows(5)
 
-      stop_one_after_another(ledger)
-      boot(*cluster.members)
-      expect_ok run_both_releases
-      expect_whole(restarts: 1..1)
-      ledger.wait_for_rows(5)
-
-      note 'all have this release'
-      expect_databases_untouched { expect_ok run_together }
-      expect_second_run_changes_nothing
-      recorded = cluster_variables.fetch('nodes').transform_values { |one| one.dig('report', 'components').to_a.length }
-      expect recorded.values.all?(&:positive?), "members do not report their components yet: #{recorded}"
-    end
-  ensure
-    server.environment.remove(Lab::Scenario::EARLIER)
-    server.install_module(Lab::Release.find)
+    note 'all have this release'
+    expect_databases_untouched { expect_ok run_together }
+    expect_second_run_changes_nothing
+    recorded = cluster_variables.fetch('nodes').transform_values { |one| one.dig('report', 'components').to_a.length }
+    expect recorded.values.all?(&:positive?), "members do not report their components yet: #{recorded}"
   end
+ensure
+  server.environment.remove(Lab::Scenario::EARLIER)
+  server.install_module(Lab::Release.find)
 end
 
-{ '0.1.0' => 'b896a25', '0.2.0' => 'e3c8b93', '0.3.0' => '63d3abb', '0.4.0' => '712d313',
-  '0.5.0' => '51c0743a', '0.6.0' => 'dbb36783' }.each do |version, commit|
+{ Lab::Scenario::FIRST_RELEASE => '',
+  Lab::EarlierRelease::LAST => Lab::Scenario::LATER_PARAMETERS }.each do |from, more|
+  version, commit = from.values_at(:version, :commit)
   Lab::Scenario.define "manifest-of-#{version}",
                        "galera::member as written for #{version}: this release keeps the cluster and its settings" do
     manual_runs
     server.install_module(Lab::EarlierRelease.find(commit))
     fresh_cluster
     self.class.runs_with = { 'site' => "written for #{version}" } # other scenarios must not reuse this cluster
-    declare_node(format(Lab::Scenario::MEMBER_WITH_HASHES, more: Lab::Scenario::MORE_PARAMETERS.fetch(version)))
+    declare_node(format(Lab::Scenario::MEMBER_WITH_HASHES, more: more))
     expect_ok [orchestrator_run, *run_together]
     expect_together
     expect_everywhere 'SELECT @@max_connections, COUNT(*) FROM shop.products', /\A300\s+5\z/

@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 require 'json'
-require_relative '../earlier_release'
 require_relative '../postgresql_packages'
 
 # docs/standby.md, followed with two more machines: `standby` and `pg`.
@@ -96,29 +95,21 @@ module Lab
     end
 
     # The orchestrator there is active, and all watchers report to it.
-    def wait_for_watchers_at(machine, seconds: REPAIR_SECONDS, old_watchers: false)
+    def wait_for_watchers_at(machine, seconds: REPAIR_SECONDS)
       Shell.step("#{name}: all watchers report a healthy cluster to #{machine.name}") do
         Shell.wait_until("all watchers to report to #{machine.name}", seconds: seconds, every: 0.25) do
           overview = health_at(machine)
-          next unless overview && overview['members'].all? { |one| one['watched'] }
-
-          overview['health'] == 'healthy' || (old_watchers && lacks_only_probes?(overview))
+          overview && overview['health'] == 'healthy' && overview['members'].all? { |one| one['watched'] }
         end
       end
     end
 
-    # Watchers before 0.4.0 have no client probe, so the health is unknown until agent runs upgrade them.
-    def lacks_only_probes?(overview)
-      overview['health'] == 'unknown' && overview['members'].all? { |one| one['health'] == 'healthy' } &&
-        overview['problems'].all? { |one| one['text'].include?('its watcher is of an earlier release') }
-    end
-
     # The block moves the store on the Puppet Server's host.
-    def expect_store_moved(old_watchers: false, &move)
+    def expect_store_moved(&move)
       before = cluster_variables
       expect before.key?('nodes'), "the orchestrator shows no state: #{before}"
       expect_databases_untouched(&move)
-      wait_for_watchers_at(server.machine, old_watchers: old_watchers)
+      wait_for_watchers_at(server.machine)
       after = cluster_variables
       changed = (before.keys | after.keys).reject { |key| before[key] == after[key] }
       expect changed.empty?, "the move changed #{changed.join(', ')} of the cluster's plan"
@@ -199,11 +190,9 @@ module Lab
       PostgresqlPackages.offer(server.machine)
     end
 
-    def follow_standby_guide(old_watchers: false)
+    def follow_standby_guide
       keep_ledger do |ledger|
-        expect_store_moved(old_watchers: old_watchers) do
-          follow standby_guide, 'Move the store to PostgreSQL', 2 => -> { expect_nobody_served }
-        end
+        expect_store_moved { follow standby_guide, 'Move the store to PostgreSQL', 2 => -> { expect_nobody_served } }
         expect_databases_untouched { follow standby_guide, 'Add a standby' }
         wait_for_watchers_at(server.machine)
         expect_both_orchestrators_use_tls
@@ -223,16 +212,6 @@ Lab::Scenario.define 'standby-orchestrator',
   with_other_hosts('standby', 'pg') do
     form_cluster_beside_postgresql
     follow_standby_guide
-  end
-end
-
-Lab::Scenario.define 'standby-from-0.2.0', 'the same with a cluster and a store that release 0.2.0 made' do
-  with_other_hosts('standby', 'pg') do
-    server.install_module(Lab::EarlierRelease.find('e3c8b93'))
-    form_cluster_beside_postgresql
-    server.install_module(Lab::Release.find)
-    expect_ok orchestrator_run # this release migrates the state of the plan, which the move must then keep
-    follow_standby_guide(old_watchers: true)
   end
 end
 
