@@ -2528,7 +2528,7 @@ sessions:
   planctl verify examples:
     exit: 0
   planctl graph examples/elevator.plan --plan elevator --format svg:
-    exit: 2
+    exit: 0
   planctl check examples/certificates.plan:
     exit: 0
   planctl check examples/election.plan:
