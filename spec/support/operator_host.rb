@@ -3,6 +3,7 @@
 require 'fileutils'
 require 'open3'
 require 'tmpdir'
+require_relative 'privileges'
 
 # Runs commands as on a host whose agent has a certificate of a Daemon's CA, and has downloaded this module's plugins.
 # Its settings take the place of /etc/puppet in a mount namespace, since a task has no option for them.
@@ -51,6 +52,7 @@ class OperatorHost
 
   # The arguments for Process.spawn
   def command(*words)
+    Privileges.need(:user_namespaces)
     script = 'while [ "$1" != -- ]; do mount --bind "$2" "$1"; shift 2; done; shift; exec "$@"'
     script = "#{WITHOUT_BUNDLE}; #{script}" if ENV.key?('BUNDLE_BIN_PATH')
     ['unshare', '--map-root-user', '--mount', 'sh', '-ec', script, 'sh', *@mounts.flatten, '--', *words]

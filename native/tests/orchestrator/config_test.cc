@@ -172,7 +172,7 @@ TEST(Yaml, DepthIsBounded) {
 }
 
 TEST_F(ConfigTest, TheWitnessSaysThatThereIsNoRoomAndIsWrittenLater) {
-  PLAN_NEEDS_ROOT();
+  PLAN_NEEDS_MOUNTS();
   const SmallDisk disk(4096);
   ASSERT_TRUE(disk.mounted());
   std::ofstream(disk.file("filler")) << std::string(4096, 'x');

@@ -275,7 +275,7 @@ void fill(const std::string& path) {
 }
 
 TEST_F(DaemonTest, S13_OnAFullFileSystemItRefusesReadsOnAndLosesNothing) {
-  PLAN_NEEDS_ROOT();
+  PLAN_NEEDS_MOUNTS();
   const SmallDisk disk(1024 * 1024);
   ASSERT_TRUE(disk.mounted());
   store_ = disk.file("store.sqlite");

@@ -161,7 +161,7 @@ TEST(Migration, OneThatIsKilledLeavesTheVersionBeforeWhole) {
 }
 
 TEST(Migration, OneThatFindsNoRoomLeavesTheVersionBeforeWhole) {
-  PLAN_NEEDS_ROOT();
+  PLAN_NEEDS_MOUNTS();
   std::size_t refused = 0;
   for (std::size_t pages = std::filesystem::file_size(kVersion1) / kPage;; ++pages) {
     const SmallDisk disk(pages * kPage);

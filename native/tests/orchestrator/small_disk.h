@@ -1,9 +1,8 @@
-// A real file system of a few pages, full when they are used: a tmpfs in a mount namespace of the test's own. Needs root.
+// A real file system of a few pages, full when they are used: a tmpfs in a mount namespace of the test's own.
 #pragma once
 
 #include <sched.h>
 #include <sys/mount.h>
-#include <unistd.h>
 
 #include <string>
 
@@ -13,10 +12,15 @@ namespace plan::orchestrator {
 
 class SmallDisk {
  public:
-  explicit SmallDisk(std::size_t bytes) {
+  // Moves the process into its own mount namespace, once. That needs CAP_SYS_ADMIN.
+  static bool may_mount() {
     static const bool apart =
         ::unshare(CLONE_NEWNS) == 0 && ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) == 0;
-    mounted_ = apart && ::mount("tmpfs", directory_.path().c_str(), "tmpfs", 0, size(bytes).c_str()) == 0;
+    return apart;
+  }
+
+  explicit SmallDisk(std::size_t bytes) {
+    mounted_ = may_mount() && ::mount("tmpfs", directory_.path().c_str(), "tmpfs", 0, size(bytes).c_str()) == 0;
   }
   ~SmallDisk() {
     if (mounted_) ::umount2(directory_.path().c_str(), MNT_DETACH);
@@ -37,7 +41,7 @@ class SmallDisk {
   bool mounted_ = false;
 };
 
-#define PLAN_NEEDS_ROOT() \
-  if (::geteuid() != 0) GTEST_SKIP() << "mounts a file system: only root may"
+#define PLAN_NEEDS_MOUNTS() \
+  if (!SmallDisk::may_mount()) GTEST_SKIP() << "needs the right to mount file systems"
 
 }  // namespace plan::orchestrator

@@ -130,7 +130,7 @@ TEST(Sqlite, S21_AfterAFailedWriteNothingIsCommittedAnyMoreAndWhatWasIsThere) {
 }
 
 TEST(Sqlite, WhatFindsNoRoomIsUndoneAndALaterCommitIsTakenWhenThereIsRoom) {
-  PLAN_NEEDS_ROOT();
+  PLAN_NEEDS_MOUNTS();
   const SmallDisk disk(256 * 1024);
   ASSERT_TRUE(disk.mounted());
   auto store = open_sqlite(disk.file("s"), kBirth);

@@ -43,7 +43,7 @@ if(PLAN_TESTS AND CMAKE_BUILD_TYPE STREQUAL "Release")
   plan_optimised_test(mutants plan-simulator --explore --mutants native/simulator/mutants.yaml --states 40000)
   set_tests_properties(optimised.mutants PROPERTIES LABELS full)   # tests the simulator, not the plans
 
-  # The two cases that all other builds skip. A skipped or renamed one is a failure here.
+  # The two cases that all other builds leave out. A missing or renamed one is a failure here.
   plan_optimised_test(reduction test_exploration --gtest_filter=Exploration.FindsInOneOrder*)
   set_tests_properties(optimised.reduction PROPERTIES
     PASS_REGULAR_EXPRESSION "  PASSED  . 2 tests" FAIL_REGULAR_EXPRESSION "  FAILED  ")

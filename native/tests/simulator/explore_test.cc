@@ -56,6 +56,9 @@ TEST(Names, ChangeNothingButTheNamesOfOneMembersRuns) {
   EXPECT_EQ(text, "run-1-b, run-1-a, run-2-c");
 }
 
+// The next two tests compare whole worlds, which only test_exploration can finish.
+#ifdef NDEBUG
+
 // Each shows only when a run ends between two messages: an action that fails, and one that never comes.
 const std::vector<Change> kMistakes{
     {"plans/cluster/grants.plan", "$last_start = $last_start + { run => $use.nonce }", "fail('armed again')"},
@@ -71,7 +74,6 @@ std::set<std::string> faults_of(const Plans& plans, const Bounds& bounds, bool i
 }
 
 TEST(Exploration, FindsInOneOrderWhatItFindsInAll) {
-  if (kStates < SIZE_MAX) GTEST_SKIP() << "only whole worlds can be compared";
   const Bounds bounds{.members = 2, .outages = 0, .breaks = 1, .rows = 0, .runs = 2};
   for (const Change& change : kMistakes) {
     const auto plans = load_plans(PLAN_MODULE_ROOT, {change});
@@ -86,7 +88,6 @@ TEST(Exploration, FindsInOneOrderWhatItFindsInAll) {
 
 // The same where trouble waits for messages: then one order is enough for what comes before it.
 TEST(Exploration, FindsInOneOrderWhatItFindsInAllWhereTroubleIsNoSurprise) {
-  if (kStates < SIZE_MAX) GTEST_SKIP() << "only whole worlds can be compared";
   const Bounds bounds{.members = 2, .outages = 0, .cuts = 1, .surprises = 0, .rows = 0, .runs = 1, .formed = 3};
   const auto plans = load_plans(PLAN_MODULE_ROOT, {{"plans/cluster/grants.plan", "(spent() or is_forgotten())", "is_forgotten()"}});
   ASSERT_TRUE(plans.ok()) << plans.error().message;
@@ -96,6 +97,8 @@ TEST(Exploration, FindsInOneOrderWhatItFindsInAllWhereTroubleIsNoSurprise) {
   EXPECT_EQ(found, faults_of(*plans, bounds, true, all));
   EXPECT_LT(some, all);
 }
+
+#endif
 
 TEST(Letters, KeepTheFirstAndTheLastOfThoseThatAreRepeated) {
   Letters letters;
@@ -149,7 +152,7 @@ std::string text_of(const std::filesystem::path& file) {
 
 std::vector<Mutant> mutants() { return read_mutants(text_of(PLAN_MODULE_ROOT "/native/simulator/mutants.yaml")).value(); }
 
-// All of them take minutes: `./run-tests full` runs them. Here some that show soon.
+// All of them take minutes: `./run-tests release` runs them. Here some that show soon.
 TEST(Mutants, AreFound) {
   std::vector<Mutant> some;
   for (const Mutant& mutant : mutants()) {

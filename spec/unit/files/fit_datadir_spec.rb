@@ -7,6 +7,7 @@ require 'tmpdir'
 require 'puppet'
 require 'puppet_x/galera/snapshot/data_settings'
 require_relative '../../support/coordinator_logs'
+require_relative '../../support/privileges'
 
 # The real program, with a data directory as Debian's package makes it, and stand-ins for what it calls.
 RSpec.describe 'fit-datadir' do
@@ -62,7 +63,7 @@ RSpec.describe 'fit-datadir' do
   end
 
   # PermissionsStartOnly in older units of MariaDB has only mariadbd itself run as its account.
-  it 'works as the account that has the data, where systemd runs it as root', if: Process.uid.zero? do
+  it 'works as the account that has the data, where systemd runs it as root', skip: Privileges.lack(:root) do
     nobody = Etc.getpwnam('nobody')
     FileUtils.chmod(0o755, @directory)
     FileUtils.chown_R(nobody.uid, nobody.gid, path('data'))

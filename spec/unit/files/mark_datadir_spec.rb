@@ -6,6 +6,7 @@ require 'open3'
 require 'tmpdir'
 require 'puppet'
 require_relative '../../../lib/puppet_x/galera/mariadb/datadir'
+require_relative '../../support/privileges'
 
 # The real program. A process that waits in the data directory stands for the server.
 RSpec.describe 'mark-datadir' do
@@ -68,7 +69,7 @@ RSpec.describe 'mark-datadir' do
     expect([*records, datadir.view_record]).to eq(['galera', nil, 'galera', 'stop', nil])
   end
 
-  it "never writes as root through a link of the server's account", if: Process.uid.zero? do
+  it "never writes as root through a link of the server's account", skip: Privileges.lack(:root) do
     File.write(path('of-root'), 'untouched')
     File.write(path('data/gvwstate.dat'), 'view')
     File.symlink(path('of-root'), path('data/galera-last-view.new'))

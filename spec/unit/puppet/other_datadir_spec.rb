@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../../support/acts'
+require_relative '../../support/privileges'
 
 # `directory` is the one that the server's configuration has so far.
 RSpec.describe "A data directory that is not in the server's configuration yet" do
@@ -77,7 +78,7 @@ RSpec.describe "A data directory that is not in the server's configuration yet" 
     expect { observed }.to raise_error(Puppet::Error, /#{wanted} is missing or belongs to root: declare/)
   end
 
-  it 'must not belong to root', if: Process.uid.zero? do
+  it 'must not belong to root', skip: Privileges.lack(:root) do
     File.chown(0, 0, wanted)
     expect { observed }.to raise_error(Puppet::Error, /belongs to root/)
   end

@@ -2,6 +2,7 @@
 
 require_relative '../../../support/plan_helper'
 require_relative '../../../support/native_library'
+require_relative '../../../support/privileges'
 
 RSpec.describe PuppetX::Plan::Native do
   include_context 'with Puppet'
@@ -106,8 +107,7 @@ RSpec.describe PuppetX::Plan::Native do
                      /cannot be loaded: .*undefined symbol: rb_eStandardErrox/)
     end
 
-    it 'says that it may not be read' do
-      skip 'needs root, to become somebody else' unless Process.uid.zero?
+    it 'says that it may not be read', skip: Privileges.lack(:root) do
       refused = loading(whole) do
         File.chmod(0o000, file)
         Process::Sys.setresuid(65_534, 65_534, 65_534)
@@ -115,8 +115,7 @@ RSpec.describe PuppetX::Plan::Native do
       expect_refused(refused, /cannot be loaded: Permission denied/)
     end
 
-    it 'names a file system from which nothing may be executed, and the way out' do
-      skip 'needs root, to mount one' unless Process.uid.zero?
+    it 'names a file system from which nothing may be executed, and the way out', skip: Privileges.lack(:mounts) do
       expect(system('mount', '-t', 'tmpfs', '-o', 'noexec', 'tmpfs', File.dirname(file))).to be(true)
       expect_refused(loading(whole), /cannot be loaded: \S+ is mounted with noexec; .* Remount it .* or .*libdir/)
     ensure

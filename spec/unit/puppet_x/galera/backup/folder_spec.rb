@@ -3,6 +3,7 @@
 require 'spec_helper'
 require 'puppet_x/galera/backup/config'
 require 'puppet_x/galera/backup/folder'
+require_relative '../../../../support/privileges'
 
 RSpec.describe PuppetX::Galera::Backup::Folder do
   backup = PuppetX::Galera::Backup
@@ -30,7 +31,7 @@ RSpec.describe PuppetX::Galera::Backup::Folder do
   end
 
   ['données', 'my backups'].each do |name|
-    it "notices that '#{name}' is not mounted", if: Process.uid.zero? do # libmount obeys only root's variable
+    it "notices that '#{name}' is not mounted", skip: Privileges.lack(:root) do # libmount obeys only root's variable
       File.write("#{directory}/fstab", "nas:/backup #{directory}/#{name.sub(' ') { '\040' }} nfs noauto 0 0\n")
       stub_const('PuppetX::Galera::Command::ENVIRONMENT', { 'LC_ALL' => 'C', 'LIBMOUNT_FSTAB' => "#{directory}/fstab" })
       folder = described_class.new(backup::Config.new({}), backup::Location.new("#{directory}/#{name}", 'c1'))

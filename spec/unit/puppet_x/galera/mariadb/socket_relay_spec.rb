@@ -2,6 +2,7 @@
 
 require 'spec_helper'
 require 'puppet_x/galera/mariadb/socket_relay'
+require_relative '../../../../support/privileges'
 
 RSpec.describe PuppetX::Galera::SocketRelay do
   let(:directory) { Dir.mktmpdir }
@@ -30,7 +31,7 @@ RSpec.describe PuppetX::Galera::SocketRelay do
     expect([client.read, session.read]).to eq(['', ''])
   end
 
-  context "with root's socket", if: Process.euid.zero? do
+  context "with root's socket", skip: Privileges.lack(:root) do
     let(:uid) { 1 }
 
     it 'sends nothing to another service' do

@@ -2,9 +2,10 @@
 
 require 'spec_helper'
 require 'open3'
+require_relative '../../../../support/privileges'
 
 # Without these capabilities, the kernel refuses root what an NFS server with root_squash refuses.
-RSpec.describe 'a kept copy where root has no privileges', if: Process.uid.zero? do
+RSpec.describe 'a kept copy where root has no privileges', skip: Privileges.lack(:root) do
   let(:directory) { File.realpath(Dir.mktmpdir) }
   let(:share) { "#{directory}/share" }
 

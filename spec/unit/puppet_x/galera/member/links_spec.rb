@@ -5,8 +5,9 @@ require 'puppet_x/galera/mariadb/coordinator_log'
 require 'puppet_x/galera/member/kept_copies'
 require 'puppet_x/galera/member/member_state'
 require 'puppet_x/galera/restore/swap'
+require_relative '../../../../support/privileges'
 
-RSpec.describe "Links of the server's account to root's files", if: Process.euid.zero? do
+RSpec.describe "Links of the server's account to root's files", skip: Privileges.lack(:root) do
   galera = PuppetX::Galera
 
   let(:top) { File.realpath(Dir.mktmpdir).tap { |path| File.chmod(0o755, path) } }

@@ -3,6 +3,7 @@
 require 'spec_helper'
 require 'tmpdir'
 require 'puppet_x/galera/system/account_files'
+require_relative '../../../../support/privileges'
 
 RSpec.describe PuppetX::Galera::AccountFiles do
   subject(:files) { described_class.new(user) }
@@ -51,7 +52,7 @@ RSpec.describe PuppetX::Galera::AccountFiles do
     include_examples 'file operations'
   end
 
-  context 'with another user', if: Process.euid.zero? do
+  context 'with another user', skip: Privileges.lack(:root) do
     let(:user) { 'nobody' }
 
     include_examples 'file operations'
