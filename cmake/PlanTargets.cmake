@@ -93,7 +93,7 @@ function(plan_executable name)
   target_link_libraries(${name} PRIVATE ${ARG_SYSTEM})
 endfunction()
 
-# What `./run-tests native` needs beside the release
+# What `./run-tests` and `./run-tests ci` need beside the release
 add_custom_target(unit_tests)
 
 function(plan_gtest_executable name)

@@ -18,14 +18,12 @@ defaults:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 300
     strategy:
       fail-fast: false
       matrix:
-        command:
-          - .ci/run
-          - ./run-tests dependencies sanitizers
-          - ./run-tests dependencies release long_specs searches platforms
+        # The shards of the release tier run only for a tag.
+        shard: ${{ fromJSON(github.ref_type == 'tag' && '[0, 1, 2, 3, 4, 5, 6]' || '[0]') }}
     container:
       image: debian:12
       # The lab boots systemd containers on loop devices, and its overlays need an ordinary file system below them.
@@ -35,11 +33,16 @@ jobs:
       - name: Install Git
         run: |
           chmod 1777 /var/tmp
-          apt-get -qq update && apt-get -qq install --no-install-recommends ca-certificates git
+          apt-get -qq update && apt-get -qq install --no-install-recommends bzip2 ca-certificates curl git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v4
         with:
+          fetch-depth: 0 # the tests take earlier releases from the history
           persist-credentials: false
+      - if: matrix.shard != 0
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - uses: actions/cache@v4
         with:
           path: |
@@ -47,12 +50,15 @@ jobs:
             ~/.cache/galera-lint-cpp
           key: compiled-${{ strategy.job-index }}-${{ hashFiles('native/**', 'cmake/**') }}
           restore-keys: compiled-${{ strategy.job-index }}-
-      - run: ${{ matrix.command }}
+      - if: matrix.shard == 0
+        run: .ci/run
+      - if: matrix.shard != 0
+        run: ./run-tests release --shard ${{ matrix.shard }}/6
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
           name: test-logs-${{ strategy.job-index }}
-          path: build/test-logs
+          path: build/test-results
 
   release:
     if: github.ref_type == 'tag'

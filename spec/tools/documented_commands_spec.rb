@@ -27,12 +27,13 @@ RSpec.describe 'commands in the documentation' do
   # The sources of a program: its own, and for those of the lab and the benches what they share.
   sources = lambda do |program|
     shared = program.match?(%r{\A(lab|bench)/}) ? Dir.glob('{lab,bench}/lib/**/*.rb', base: root) : []
+    shared << 'tools/lib/tiers/cli.rb' if program == 'run-tests'
     [program, *shared].map { |file| File.read(File.join(root, file)) }.join
   end
 
   named.call(%r{\A(\./run-tests|(tools|lab|bench)/[a-z-]+)( |\z)}).each do |command, page|
     it "#{page}: #{command}" do
-      program = command.sub(%r{\A\./run-tests full}, 'tools/test-full').split.first.delete_prefix('./')
+      program = command.split.first.delete_prefix('./')
       next if File.directory?(File.join(root, program))
 
       expect(File).to be_executable(File.join(root, program))

@@ -2,7 +2,7 @@
 
 require 'yaml'
 
-# Only `./run-tests full` explores them all, so a change of a plan would outdate one unnoticed.
+# Only `./run-tests release` explores them all, so a change of a plan would outdate one unnoticed.
 RSpec.describe "the simulator's mutants" do
   root = File.expand_path('../..', __dir__)
 

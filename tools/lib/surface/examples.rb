@@ -3,7 +3,7 @@
 require_relative 'session'
 
 module Surface
-  # What a release's docs and examples/ show, as data for spec/tools/released_examples_spec.rb.
+  # What a release's docs and examples/ show, as data for spec/released/examples_spec.rb.
   class Examples
     Block = Struct.new(:place, :language, :text, :file)
     PROGRAM = /(?:planctl|plan-orchestrator|galera-watch|puppet (?:galera|plan_process)) +[a-z-].*/.freeze

@@ -1,0 +1,80 @@
+# frozen_string_literal: true
+
+require 'digest/sha2'
+require 'shellwords'
+
+module Tiers
+  # A line of shell that runs tests, and the seconds that it takes beside others on two cores.
+  class Command
+    # A command that is stopped gets this long for its own clean-up.
+    GRACE_SECONDS = 60
+    # A command may have to build a root tree, an earlier release or the sanitizers' programs first.
+    FIRST_RUN_SECONDS = 1800
+
+    attr_reader :line, :seconds
+
+    def initialize(line, seconds, measured: true, limit: FIRST_RUN_SECONDS + (3 * seconds))
+      @line = line
+      @seconds = seconds
+      @measured = measured
+      @limit = limit
+    end
+
+    def measured?
+      @measured
+    end
+
+    def words
+      Shellwords.split(line)
+    end
+
+    # The first word that does not set a variable
+    def program
+      words.grep_v(/\A\w+=/).fetch(0)
+    end
+
+    # The name of the folder for its result. The digest separates lines that differ only in punctuation.
+    def folder
+      "#{line.scan(/\w[\w.]*/).join('-')[0, 80]}-#{Digest::SHA256.hexdigest(line)[0, 6]}"
+    end
+
+    # A benchmark needs the machine to itself.
+    def benchmark?
+      program.start_with?('bench/', 'lab/incomplete-outages')
+    end
+
+    def boots_machines?
+      program.start_with?('lab/', 'bench/')
+    end
+
+    # The command for a host that cannot run the lab, or nil if there is none. Such a host cannot enter the lab's root
+    # trees either, so the specs run with its own Puppet.
+    def without_lab
+      return Command.new(line.sub('puppet8', 'puppet7'), seconds) if line.start_with?('tools/test-on puppet8 ')
+
+      self unless boots_machines? || program.start_with?('tools/test-', 'tools/with-mariadb')
+    end
+
+    # Returns whether the command has passed. However it ends, nothing of its process group is left.
+    def run(environment, log)
+      output = { in: File::NULL, %i[out err] => [log, 'a'] }
+      waiter = Process.detach(Process.spawn(environment, 'bash', '-c', line, **output, pgroup: true))
+      return waiter.value.success? if waiter.join(@limit)
+
+      File.write(log, "\nrun-tests: the command has not ended within #{@limit} s\n", mode: 'a')
+      false
+    ensure
+      stop(waiter) if waiter
+    end
+
+    private
+
+    def stop(waiter)
+      Process.kill(:TERM, -waiter.pid)
+      waiter.join(GRACE_SECONDS)
+      Process.kill(:KILL, -waiter.pid)
+    rescue Errno::ESRCH
+      nil # all of its processes have ended
+    end
+  end
+end
