@@ -34,10 +34,10 @@ module Sites
     def losses(mark, before, after)
       before.reject { |leaf| kept?(mark, leaf, after) }.filter_map do |leaf|
         now = @catalog.at(leaf.place).map(&:value)
-        if !now.empty?
+        if now.empty?
+          finding('vanished', mark, leaf, "#{leaf.value.inspect} is gone") unless moved?(leaf.place, before, after)
+        else
           finding('changed', mark, leaf, "#{leaf.value.inspect} became #{now.map(&:inspect).join(', ')}")
-        elsif !moved?(leaf.place, before.map(&:place), after.map(&:place))
-          finding('vanished', mark, leaf, "#{leaf.value.inspect} is gone")
         end
       end
     end
@@ -50,9 +50,10 @@ module Sites
     # The place is gone. That is a refactoring if the value has a new place, or if the module has dropped one of
     # several resources that use it in the same way.
     def moved?(place, before, after)
-      return true if (after - before).any?
+      places = after.map(&:place)
+      return true if (places - before.map(&:place)).any?
 
-      !@catalog.resource?(place) && after.any? { |other| other.type == place.type && other.path == place.path }
+      !@catalog.resource?(place) && places.any? { |other| other.type == place.type && other.path == place.path }
     end
 
     def exposures(mark, before, after)

@@ -5,7 +5,7 @@ require 'puppet'
 
 module Sites
   class CompilerWorker
-    # Each site is a new environment, in which Puppet would parse the module's files again. That takes a third of the
+    # Each site is a new environment, in which Puppet would parse the module's files again. That takes a fifth of the
     # time. Syntax trees are immutable.
     module ParseOnce
       def self.trees

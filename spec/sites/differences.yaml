@@ -4,7 +4,6 @@
   nodes: outside the cluster of galera::site
   findings:
     - "refused: * needs *. The secrets of galera::site are for cluster *"
-    - "vanished: galera::site.repository.s3_proxy in Galera_backup[*] s3_proxy"
     - "vanished: galera::site.repository.rclone_options.client-pass in Galera_backup[*] rclone_options.client-pass"
   reason: >-
     The nodes of another cluster could read and delete the site's backups, so they no longer get its key and
