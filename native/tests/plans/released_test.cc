@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -19,7 +20,7 @@ namespace {
 using testing::AllOf;
 using testing::HasSubstr;
 
-constexpr Instant kAfterwards{seconds(1'798'800'000)};
+constexpr Instant kAfterwards{seconds(1'799'000'000)};   // later than all stored states
 
 const Plans& shipped() {
   static const Plans plans = load_plans(PLAN_MODULE_ROOT).value();
@@ -73,6 +74,13 @@ std::string title_in(const std::string& state_file) {
   return resource.substr(begin, resource.size() - begin - 1);
 }
 
+// The machine of db3 was away when "started-without-one" was copied, so db3 has an earlier file of the same cluster.
+std::string state_file_of(const std::string& state, std::size_t i) {
+  const bool away = state.ends_with("/started-without-one") && i == 2;
+  const auto folder = away ? folder_of(state).parent_path() / "healthy" : folder_of(state);
+  return text_of(folder / ("db" + std::to_string(i + 1) + ".json"));
+}
+
 class Released : public testing::Test {
  protected:
   void open(const std::string& state) {
@@ -82,7 +90,7 @@ class Released : public testing::Test {
                           shipped().programs, store_of(state));
     network_.emplace(world_, *orchestrator_);
     for (std::size_t i = 0; i < 3; ++i) {
-      const auto text = text_of(folder_of(state) / ("db" + std::to_string(i + 1) + ".json"));
+      const auto text = state_file_of(state, i);
       found_.push_back(found_in(text));
       MemberNode::Host host{.domain = "lab.test", .state = text, .title = title_in(text)};
       const bool mariabackup = state.starts_with("51c0743a/") || state.starts_with("dbb36783/");
@@ -204,17 +212,71 @@ TEST_P(ReleasedExclusion, TakesTheExcludedMemberBack) {
 INSTANTIATE_TEST_SUITE_P(Position, ReleasedExclusion,
                          testing::Values(Case{"b896a25", 21}, Case{"b896a25", 28}, Case{"b896a25", 35}, Case{"e3c8b93", 3}, Case{"e3c8b93", 9}));
 
-class ReleasedWithPlannedWork : public Released, public testing::WithParamInterface<std::string> {};
+// The cluster was started at seqno 157 without db3, which is still a member. db1 and db2 have reached 160.
+class ReleasedStartWithoutOne : public Released {
+ protected:
+  void open_with_db3_at(std::int64_t seqno) {
+    open("52f699d9/started-without-one");
+    found_[2].seqno = seqno;
+    found_[2].running = false;
+    found_[2].other_rows = seqno > 157;
+    find_all();
+  }
+  // The state file of db3 is older than the store, so its process starts over.
+  void let_db3_return() {
+    for (const char* text : {"db3.lab.test Galera::Host[cluster_member]: refused: conflict", "starts over", "state set aside",
+                             "received unexpected results"}) {
+      world_.expect(text);
+    }
+    for (int i = 0; i < 5 && galera_.component_size() < 3; ++i) run({2, 0, 1});
+    expect_whole();
+    EXPECT_EQ(galera_.restarts() + galera_.starts(0) + galera_.starts(1), 0U);
+  }
+  [[nodiscard]] bool db3_kept_its_data() const { return galera_.state(2).seqno_at_start == found_[2].seqno; }
+};
 
-INSTANTIATE_TEST_SUITE_P(Release, ReleasedWithPlannedWork, testing::Values("63d3abb", "712d313", "51c0743a", "dbb36783"));
+TEST_F(ReleasedStartWithoutOne, TheOthersKeepRunningAndKeepItsPlace) {
+  open_with_db3_at(154);
+  for (int i = 0; i < 3; ++i) run({0, 1});
+  EXPECT_EQ(galera_.component_size(), 2U);
+  EXPECT_EQ(galera_.restarts() + galera_.starts(0) + galera_.starts(1), 0U);
+  for (const std::size_t i : {0U, 1U}) {
+    EXPECT_TRUE(members_[i]->settled()) << members_[i]->waiting();
+    EXPECT_EQ(members_[i]->changes(), 0U);
+  }
+  const auto status = orchestrator_->service()->overview("cluster_1", world_.now(), std::chrono::hours(1));
+  EXPECT_EQ(status.at("members").as_array().size(), 3U);
+  EXPECT_THAT(boost::json::serialize(status.at("problems")), HasSubstr("db3.lab.test"));
+}
 
-TEST_P(ReleasedWithPlannedWork, AHealthyClusterRestartsNoServer) {
+TEST_F(ReleasedStartWithoutOne, TheAbsentMemberJoinsByIncrementalTransfer) {
+  open_with_db3_at(154);
+  let_db3_return();
+  EXPECT_TRUE(db3_kept_its_data());
+}
+
+// Galera would accept seqno 159. Only the stored position of the start shows that db3 has rows of its own.
+TEST_F(ReleasedStartWithoutOne, TheAbsentMemberTakesAFullTransferIfItHasOtherRows) {
+  open_with_db3_at(159);
+  let_db3_return();
+  EXPECT_FALSE(db3_kept_its_data());
+}
+
+class ReleasedRunning : public Released, public testing::WithParamInterface<std::string> {};
+
+INSTANTIATE_TEST_SUITE_P(Release, ReleasedRunning, testing::Values("63d3abb", "712d313", "51c0743a", "dbb36783", "52f699d9"));
+
+TEST_P(ReleasedRunning, AHealthyClusterRestartsNoServer) {
   open(GetParam() + "/healthy");
   find_all();
   run({0, 1, 2});
   expect_whole();
   for (std::size_t i = 0; i < 3; ++i) EXPECT_EQ(galera_.starts(i), 0U);
 }
+
+class ReleasedWithPlannedWork : public Released, public testing::WithParamInterface<std::string> {};
+
+INSTANTIATE_TEST_SUITE_P(Release, ReleasedWithPlannedWork, testing::Values("63d3abb", "712d313", "51c0743a", "dbb36783"));
 
 TEST_P(ReleasedWithPlannedWork, AMaintenanceLastsUntilTheOperatorEndsIt) {
   open(GetParam() + "/one-in-maintenance");
@@ -243,8 +305,17 @@ TEST_P(ReleasedWithPlannedWork, APlannedStopLastsUntilTheOperatorStartsTheCluste
   expect_whole();
 }
 
-TEST_F(Released, AClusterKeepsItsOwnKeys) {
-  open("51c0743a/healthy");
+// A release, and the secret of its cluster
+using Secret = std::pair<std::string, std::string>;
+
+class ReleasedKeys : public Released, public testing::WithParamInterface<Secret> {};
+
+INSTANTIATE_TEST_SUITE_P(Release, ReleasedKeys,
+                         testing::Values(Secret{"51c0743a", "2ade6b7489c01f71d236672cf6698c6e80147e350dff6885a846008d776d595b"},
+                                         Secret{"52f699d9", "c7de0707d109fe7fe1de8b117f631a109b09c8cd46bb38492e11429eef97e9d5"}));
+
+TEST_P(ReleasedKeys, AClusterKeepsItsOwnKeys) {
+  open(GetParam().first + "/healthy");
   find_all();
   run({0, 1, 2});
   expect_whole();
@@ -252,19 +323,18 @@ TEST_F(Released, AClusterKeepsItsOwnKeys) {
     ASSERT_TRUE(member->keys().is(values::Kind::hash)) << member->certname();
     const auto& keyring = member->keys().as_hash();
     EXPECT_EQ(keyring.find("revision")->as_integer(), 1);
-    EXPECT_EQ(values::to_string(keyring.find("current")->as_sensitive()),
-              "2ade6b7489c01f71d236672cf6698c6e80147e350dff6885a846008d776d595b");
+    EXPECT_EQ(values::to_string(keyring.find("current")->as_sensitive()), GetParam().second);
   }
 }
 
 class ReleasedPause : public Released, public testing::WithParamInterface<std::string> {};
 
-INSTANTIATE_TEST_SUITE_P(Release, ReleasedPause, testing::Values("712d313", "51c0743a", "dbb36783"));
+INSTANTIATE_TEST_SUITE_P(Release, ReleasedPause, testing::Values("712d313", "51c0743a", "dbb36783", "52f699d9"));
 
 TEST_P(ReleasedPause, LastsUntilTheOperatorResumes) {
   open(GetParam() + "/paused");
   for (std::size_t i = 0; i < 3; ++i) {              // a paused plan does not store the option file
-    found_[i].config = found_in(text_of(folder_of(GetParam() + "/healthy") / ("db" + std::to_string(i + 1) + ".json"))).config;
+    found_[i].config = found_in(state_file_of(GetParam() + "/healthy", i)).config;
   }
   found_[1].running = false;
   find_all();
