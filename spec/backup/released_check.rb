@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 # Run by tools/test-backup: restores from the repositories in spec/fixtures/backups, and continues their replica.
+# The examples about the newest of them have the tag `last_release`.
 $LOAD_PATH.unshift(File.expand_path('../../lib', __dir__))
 require 'puppet'
 require 'puppet_x/galera/backup/preparation'
@@ -20,8 +21,10 @@ RSpec.describe 'a repository of a released version' do
                            'skip-71' => { 'latest' => true, 'skip' => '71' }),
     '0.5.0' => usual.merge('first' => { 'backup' => '20261231T101928Z' }, 'seqno-65' => { 'until_seqno' => 65 },
                            'skip-101' => { 'latest' => true, 'skip' => '101' }),
-    '0.6.0' => JSON.parse(File.read('spec/fixtures/backups/0.6.0/requests.json'))
+    '0.6.0' => JSON.parse(File.read('spec/fixtures/backups/0.6.0/requests.json')),
+    '0.7.0' => JSON.parse(File.read('spec/fixtures/backups/0.7.0/requests.json'))
   }
+  tags = ->(version) { version == requests.keys.last ? { last_release: true } : {} }
 
   after { FileUtils.rm_rf(['/srv/released', '/var/lib/restored']) }
 
@@ -29,7 +32,7 @@ RSpec.describe 'a repository of a released version' do
     fixture = File.expand_path("../fixtures/backups/#{version}", __dir__)
 
     named.each do |name, request|
-      it "gives the rows of #{version}/expected-#{name}.tsv" do
+      it "gives the rows of #{version}/expected-#{name}.tsv", tags[version] do
         FileUtils.cp_r(fixture, '/srv/released')
         repository = backup::Repository.new(config)
         preparation = backup::Preparation.new(repository, backup::Target.resolve(repository, request), ->(_) {})
@@ -84,7 +87,7 @@ RSpec.describe 'a repository of a released version' do
     end
   end
 
-  describe 'with the second site of 0.5.0' do
+  describe 'with the second site of 0.5.0', tags['0.5.0'] do
     include_context 'with a second site', '0.5.0'
 
     it 'continues the replica without a seed, and promotes it after the demotion' do
@@ -103,8 +106,9 @@ RSpec.describe 'a repository of a released version' do
     end
   end
 
-  describe 'with the second site of 0.6.0' do
-    include_context 'with a second site', '0.6.0'
+  # +settings+: the values that the promoted server must have
+  shared_examples 'a second site with drills' do |version, settings|
+    include_context 'with a second site', version
 
     it "continues the replica without a seed, and promotes it with the members' settings and its own" do
       replica = start_released_replica
@@ -114,7 +118,7 @@ RSpec.describe 'a repository of a released version' do
       add_records('demoted')
       replica.command('promote', yes: true)
       expect_rows(replica, 'latest')
-      expect(replica.sql('SELECT @@max_connections, @@global.wait_timeout')).to eq("300\t600")
+      expect(settings.to_h { |name, _| [name, replica.sql("SELECT @@global.#{name}").to_i] }).to eq(settings)
     end
 
     it 'keeps an open drill' do
@@ -138,6 +142,21 @@ RSpec.describe 'a repository of a released version' do
       expect { guard.fence.pass }.not_to raise_error
       expect_rows(start_released_replica('moved/undone').tap(&:follow), 'latest')
       expect(Dir.glob('data.*', base: LoopbackReplica::DISK).size).to eq(1)
+    end
+  end
+
+  describe 'with the second site of 0.6.0', tags['0.6.0'] do
+    include_examples 'a second site with drills', '0.6.0', { max_connections: 300, wait_timeout: 600 }
+  end
+
+  describe 'with the second site of 0.7.0', tags['0.7.0'] do
+    include_examples 'a second site with drills', '0.7.0',
+                     { max_connections: 300, wait_timeout: 600, div_precision_increment: 7 }
+
+    it 'reports nothing again that the operator has accepted, nor a local DROP that found no table' do
+      replica = start_released_replica
+      expect(replica.follow - %w[source_silent]).to eq([]), -> { replica.problems.inspect } # the archive is old
+      expect_rows(replica, 'latest')
     end
   end
 end
