@@ -95,7 +95,7 @@ RSpec.describe 'what an operator reads' do
       expect(text).to match(/cluster_1: .*\[critical: .*more lines/m)
     end
 
-    it 'gives Nagios one line, and the exit code of the worst severity' do
+    it 'gives Nagios one line, and the exit code of the worst severity', skip: Privileges.lack(:user_namespaces) do
       command = ['puppet', 'galera', 'status', '--nagios', '--orchestrator', url]
       expect(while_reporting(1, 2, 3) { @host.run(*command) })
         .to match([2, /\ACRITICAL: cluster_1: \[critical: \w+\] .* \(and 2 more\)\n\z/, ''])
@@ -157,7 +157,7 @@ RSpec.describe 'what an operator reads' do
     expect(status).to match(/\Acluster_1: healthy(?!.*exclude).*notice: #{db1} has not run its agent since/m)
   end
 
-  it 'ends a start with 0 although old watchers prove nothing' do
+  it 'ends a start with 0 although old watchers prove nothing', skip: Privileges.lack(:user_namespaces) do
     cluster.see(StagedCluster::ALL, client: nil)
     expect(while_reporting(1, 2, 3) { @host.run('puppet', 'galera', 'start', '--orchestrator', url).first }).to eq(0)
   end

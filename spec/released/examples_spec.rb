@@ -2,6 +2,7 @@
 
 require 'set'
 require 'yaml'
+require_relative '../../tools/lib/releases'
 require_relative '../../tools/lib/surface/listing'
 require_relative '../../tools/lib/surface/session'
 require_relative '../support/site_catalog'
@@ -42,9 +43,9 @@ RSpec.describe 'the examples of released versions' do
   end
 
   compiled = Set.new # most manifests stay the same from one release to the next
-  releases.each do |version, examples|
+  releases.reverse_each do |version, examples|
     modules = examples['files'].select { |path, _| path.start_with?('modules/') }
-    describe version do
+    describe version, last_release: version == Releases.last do
       before(:all) { @session = Surface::Session.new(examples['files'], planctl) }
       after(:all) { @session.close }
 

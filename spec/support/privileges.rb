@@ -16,7 +16,7 @@ module Privileges
     (@lacks ||= {}).fetch(name) { @lacks[name] = !system(*command, err: File::NULL) && reason }
   end
 
-  # For helpers: skips the example that is running.
+  # For helpers: skips the example that is running. Only the example's own thread can call this.
   def self.need(name)
     reason = lack(name)
     RSpec.current_example.example_group_instance.skip(reason) if reason

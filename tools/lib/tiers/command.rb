@@ -38,9 +38,13 @@ module Tiers
       "#{line.scan(/\w[\w.]*/).join('-')[0, 80]}-#{Digest::SHA256.hexdigest(line)[0, 6]}"
     end
 
-    # A benchmark needs the machine to itself.
     def benchmark?
       program.start_with?('bench/', 'lab/incomplete-outages')
+    end
+
+    # A benchmark needs an idle machine, and tools/test-arm64 rebuilds programs that other tests use.
+    def alone?
+      benchmark? || program == 'tools/test-arm64'
     end
 
     def boots_machines?
@@ -50,7 +54,8 @@ module Tiers
     # The command for a host that cannot run the lab, or nil if there is none. Such a host cannot enter the lab's root
     # trees either, so the specs run with its own Puppet.
     def without_lab
-      return Command.new(line.sub('puppet8', 'puppet7'), seconds) if line.start_with?('tools/test-on puppet8 ')
+      own_puppet = line.sub(%r{\Atools/test-on puppet8 }, 'tools/test-on puppet7 ')
+      return Command.new(own_puppet, seconds, measured: false) if own_puppet != line
 
       self unless boots_machines? || program.start_with?('tools/test-', 'tools/with-mariadb')
     end

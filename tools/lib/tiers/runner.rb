@@ -3,7 +3,7 @@
 require_relative 'labs'
 
 module Tiers
-  # Runs commands side by side, the longest first. Benchmarks run before all others, one at a time.
+  # Runs commands side by side, the longest first. Those that need the machine to themselves run before all others.
   class Runner
     # All commands get the variables of +environment+.
     def initialize(results, report, environment)
@@ -14,8 +14,8 @@ module Tiers
 
     def run(commands, jobs)
       labs = Labs.new(commands.count(&:boots_machines?))
-      benchmarks, others = commands.partition(&:benchmark?)
-      run_at_once(benchmarks, 1, labs)
+      alone, others = commands.partition(&:alone?)
+      run_at_once(alone, 1, labs)
       run_at_once(others, jobs, labs)
     ensure
       labs&.remove_all

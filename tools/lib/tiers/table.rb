@@ -21,7 +21,7 @@ module Tiers
 
     # The seconds that commands take if +jobs+ of them always run at once
     def self.duration(commands, jobs)
-      commands.sum(0.0) { |command| command.seconds.fdiv(command.benchmark? ? 1 : jobs) }
+      commands.sum(0.0) { |command| command.seconds.fdiv(command.alone? ? 1 : jobs) }
     end
 
     def initialize(path = PATH)
