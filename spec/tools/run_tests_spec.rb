@@ -137,7 +137,7 @@ RSpec.describe './run-tests' do
       run 'release'
       first, *others = calls.grep_v(/^down/)
       expect([first, others.sort]).to eq(['benchmark lab-a', ['lab lab-a', 'lab lab-a-2']])
-      expect(calls.last(2)).to contain_exactly('down lab-a', 'down lab-a-2')
+      expect(calls.grep(/^down/).tally).to eq('down lab-a' => 2, 'down lab-a-2' => 2) # before and after their use
     end
   end
 
