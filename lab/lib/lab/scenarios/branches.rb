@@ -85,8 +85,11 @@ module Lab
       site.change(server.environment, 'back_log' => 99)
       server.environment.copy_data('upgrade')
       expect_ok run_on(cluster.members)
+      # The status is healthy between two turns, too.
+      Shell.wait_until('all members to restart with the setting', seconds: PLANNED_SECONDS, every: 2) do
+        asked_of_all('SELECT @@back_log').values.all?('99')
+      end
       await_end_of_work
-      expect_everywhere 'SELECT @@back_log', /\A99\z/
       before = database_pids.values
       planned('restart', '--yes')
       expect (database_pids.values & before).empty?, 'the rolling restart has left a server out'
