@@ -129,7 +129,7 @@ Lab::Scenario.define 'frozen-member', 'one hangs: the others go on, its agent le
   end
 end
 
-Lab::Scenario.define 'frozen-in-outage', 'one hangs while the others go down: they wait for it, it may be Primary' do
+Lab::Scenario.define 'frozen-in-outage', 'one hangs while the others go down: nothing starts while its port answers' do
   manual_runs
   with_ledger do |ledger|
     frozen = member(3)
@@ -139,7 +139,10 @@ Lab::Scenario.define 'frozen-in-outage', 'one hangs while the others go down: th
       wait_for_size(member(1), 2)
       stop_one_after_another(ledger, others)
       boot(*others)
-      expect_waiting_for(run_in_vain(*others), frozen.certname)
+      # The cluster skips a member outside its last component after a delay, which may outlast the first runs.
+      refusal = "#{frozen.address} answers on port 4567"
+      refused = 3.times.any? { run_in_vain(*others).any? { |run| run.output.include?(refusal) } }
+      expect refused, "no run says that #{refusal}"
     ensure
       signal_database(frozen, 'CONT')
     end
