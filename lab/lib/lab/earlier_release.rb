@@ -1,19 +1,18 @@
 # frozen_string_literal: true
 
 require 'fileutils'
+require_relative '../../../tools/lib/releases'
 require_relative 'release'
 
 module Lab
   # A release that users have installed. It is built from its commit, once for all labs of the host, unless
   # GALERA_LAB_EARLIER names its archive, or a folder that has it as COMMIT/*.tar.gz.
   module EarlierRelease
-    # The newest release. The scenarios about an upgrade to the present code begin with it.
-    LAST = { version: '0.7.0', commit: '52f699d9' }.freeze
-
     module_function
 
+    # The scenarios about an upgrade to the present code begin with this one.
     def last
-      find(LAST[:commit])
+      find(Releases.commit(Releases.last))
     end
 
     def find(commit, project: Settings.project_dir)

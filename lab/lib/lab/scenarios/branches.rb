@@ -77,7 +77,7 @@ module Lab
 
     def expect_one_member_upgraded
       versions = cluster.members.map { |one| one.run('/usr/local/sbin/galera-watch', '--version')[/[\d.]+/] }
-      expect versions.count(EarlierRelease::LAST[:version]) == size - 1, "the members have the releases #{versions}"
+      expect versions.count(Releases.last) == size - 1, "the members have the releases #{versions}"
     end
 
     # First for a setting that needs a restart, then by the command

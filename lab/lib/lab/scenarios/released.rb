@@ -90,9 +90,9 @@ ensure
   server.install_module(Lab::Release.find)
 end
 
-{ Lab::Scenario::FIRST_RELEASE => '',
-  Lab::EarlierRelease::LAST => Lab::Scenario::LATER_PARAMETERS }.each do |from, more|
-  version, commit = from.values_at(:version, :commit)
+{ Lab::Scenario::FIRST_RELEASE[:version] => '',
+  Releases.last => Lab::Scenario::LATER_PARAMETERS }.each do |version, more|
+  commit = Releases.commit(version)
   Lab::Scenario.define "manifest-of-#{version}",
                        "galera::member as written for #{version}: this release keeps the cluster and its settings" do
     manual_runs
