@@ -68,7 +68,7 @@ module Tiers
           part.between?(1, parts) ? [part, parts] : raise(OptionParser::InvalidArgument, text)
         end
         on.on('--restart', "forget these commands' results first")
-        on.on('--jobs N', /\A[1-9]\d*\z/, 'run N commands at a time (default: 3, for a release 2)', &:to_i)
+        on.on('--jobs N', /\A[1-9]\d*\z/, 'run N commands at a time (default: 3, for a release 2)')
         on.on('--record', 'only write the times of the commands that have passed into tools/tiers.txt')
       end
     end
@@ -99,7 +99,7 @@ module Tiers
     end
 
     def run(commands, left_out = [], needs = [])
-      return false unless system('tools/prepare-tests', *('--release' if release?))
+      return false unless system(release? ? 'tools/prepare-tests --release' : 'tools/prepare-tests')
 
       @results.forget(commands) if @options[:restart] || !release?
       Runner.new(@results, @report, 'SEED' => seed).run(commands.reject { |one| @results.passed?(one) }, jobs)
@@ -122,7 +122,7 @@ module Tiers
     end
 
     def jobs
-      @options.fetch(:jobs, JOBS.fetch(@tier))
+      @options.fetch(:jobs, JOBS.fetch(@tier)).to_i
     end
 
     # A release must not count the results of the one before.
@@ -136,7 +136,7 @@ module Tiers
 
     # The commit, with a mark if files differ from it. An unpacked archive has none.
     def commit
-      name, _, status = Open3.capture3('git describe --always --abbrev=8 --dirty --exclude="*"')
+      name, status = Open3.capture2e('git describe --always --abbrev=8 --dirty --exclude="*"')
       status.success? ? name.strip : 'unknown'
     end
 

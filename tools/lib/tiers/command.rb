@@ -62,8 +62,9 @@ module Tiers
 
     # Returns whether the command has passed. However it ends, nothing of its process group is left.
     def run(environment, log)
-      output = { in: File::NULL, %i[out err] => [log, 'a'] }
-      waiter = Process.detach(Process.spawn(environment, 'bash', '-c', line, **output, pgroup: true))
+      waiter = File.open(log, 'a') do |output|
+        Process.detach(spawn(environment, 'bash', '-c', line, in: File::NULL, out: output, err: output, pgroup: true))
+      end
       return waiter.value.success? if waiter.join(@limit)
 
       File.write(log, "\nrun-tests: the command has not ended within #{@limit} s\n", mode: 'a')
