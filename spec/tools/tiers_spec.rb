@@ -101,6 +101,12 @@ RSpec.describe Tiers do
       )
     end
 
+    it "expands a pattern of files as the command's shell does" do
+      write('spec/unit/z_spec.rb')
+      lines[0] = 'rspec spec/unit/[a-m]*_spec.rb'
+      expect(problems).to eq(['spec/unit/z_spec.rb is in no tier'])
+    end
+
     it 'finds a test that two commands run' do
       lines << 'lab/scenarios second'
       expect(problems).to eq(['scenario second runs more than once: lab/scenarios first second; lab/scenarios second'])

@@ -84,7 +84,14 @@ module Tiers
       return own.flat_map { |folder| specs_in(folder, '.rb') } if own.any?
       return [] unless words.any? { |word| word.match?(%r{\A(rspec|tools/test-on)\b}) }
 
-      words.grep(%r{\A(lab/)?spec\b}).flat_map { |path| File.directory?(path) ? specs_in(path, '_spec.rb') : [path] }
+      words.grep(%r{\A(lab/)?spec\b}).flat_map { |word| specs_named(word) }
+    end
+
+    # RSpec gets folders, files, and patterns that the shell expands.
+    def specs_named(word)
+      return specs_in(word, '_spec.rb') if File.directory?(word)
+
+      word.include?('*') ? Dir.glob(word) : [word]
     end
 
     def specs_in(folder, ending)
