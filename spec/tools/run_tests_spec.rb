@@ -159,6 +159,13 @@ RSpec.describe './run-tests' do
       expect(Dir.glob("#{root}/build/test-results/*/*fixed*/*log").size).to eq(2)
     end
 
+    it 'calls no command flaky after a fix that is not committed' do
+      commit 'aaaa-dirty'
+      run 'release'
+      FileUtils.touch("#{root}/fixed")
+      expect(run('release').first).to include('Commands: 2 passed on aaaa-dirty')
+    end
+
     it 'starts over on request with the same seed, and for the next version with another' do
       run 'release'
       commit 'bbbb'

@@ -31,7 +31,8 @@ module Tiers
 
     # Yields the path of an empty log, and stores the block's answer to whether the command has passed.
     def record(command)
-      failed_here = of(command).values_at('verdict', 'commit') == ['FAILED', commit]
+      # Uncommitted changes may have a fix, although the commit is the same.
+      failed_here = of(command).values_at('verdict', 'commit') == ['FAILED', commit] && !commit.end_with?('-dirty')
       log = new_log(command)
       began = Process.clock_gettime(Process::CLOCK_MONOTONIC)
       passed = yield log
