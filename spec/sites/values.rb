@@ -3,7 +3,7 @@
 require_relative 'mark'
 
 module Sites
-  # A text that the site treats as confidential. Whoever writes it down decides how it becomes Sensitive.
+  # A confidential text. The code that writes it into Hiera or a profile decides how it becomes Sensitive.
   Secret = Struct.new(:text)
 
   # Draws values of Puppet's types, and keeps a Mark of each.
