@@ -15,19 +15,19 @@
 
 - mistake: not the newest data is chosen
   world: members=2 outages=1 rows=1 formed=1 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "candidates().map |$_, $node| { position_of($node.report) }.max"
   instead: "candidates().map |$_, $node| { position_of($node.report) }.min"
 
 - mistake: a member whose data is gone is not waited for
   world: members=2 outages=1 disks=1 rows=1 formed=1 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "} elsif !without_position().empty {"
   instead: "} elsif false {"
 
 - mistake: members that never joined here are not waited for
   world: members=2 outages=1 rows=1 formed=2 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "if unregistered() > 0 {"
   instead: "if false {"
 
@@ -85,7 +85,7 @@
   text: "memory_lost_at() > $losses.overcome"
   instead: "$was_born and memory_lost_at() > $losses.overcome"
   also:
-    - file: plans/cluster/grants.plan
+    - file: plans/cluster/start_rule.plan
       text: "} elsif $losses.heard > 0 and (absent() > 0 or reported().size < members().size) {"
       instead: "} elsif false {"
 
@@ -95,7 +95,7 @@
   text: "memory_lost_at() == $losses.heard and unheard().empty and absent() <= 0"
   instead: "memory_lost_at() == $losses.heard and unheard().empty"
   also:
-    - file: plans/cluster/grants.plan
+    - file: plans/cluster/start_rule.plan
       text: "} elsif $losses.heard > 0 and (absent() > 0 or reported().size < members().size) {"
       instead: "} elsif false {"
 
@@ -171,7 +171,7 @@
 
 - mistake: a member that died during DDL starts the cluster although another one has the same position
   world: members=2 outages=0 ddls=1 rows=0 formed=1 runs=1 surprises=0
-  file: plans/cluster/grants.plan
+  file: plans/cluster/start_rule.plan
   text: "best_of(if able("
   instead: "(if able("
 
@@ -184,12 +184,12 @@
 - mistake: an operator's choice is refused until all members have reported
   world: members=2 outages=0 restores=1 rows=1 formed=1 runs=1 surprises=0
   file: plans/cluster/operator.plan
-  text: "$waits = $was_born and why_not_all_stopped()"
+  text: "$waits = $was_born and running_refusal()"
   instead: "$waits = false"
 
 - mistake: a restored backup counts like any other data
   world: members=2 outages=0 restores=1 rows=1 formed=1 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "} elsif !restored_members().empty {"
   instead: "} elsif false {"
 
@@ -211,7 +211,7 @@
 
 - mistake: a member in maintenance bootstraps the cluster
   world: members=2 outages=1 maintenances=1 rows=0 formed=1 runs=1 surprises=0
-  file: plans/cluster/grants.plan
+  file: plans/cluster/start_rule.plan
   text: "with_newest_data() - in_maintenance().keys"
   instead: "with_newest_data()"
 
@@ -227,7 +227,7 @@
   text: "where primaries().empty and !$full_stop"
   instead: "where primaries().empty"
   also:
-    - file: plans/cluster/grants.plan
+    - file: plans/cluster/start_rule.plan
       text: " or $choice or $full_stop"
       instead: " or $choice"
     - file: plans/cluster/grants.plan
@@ -320,73 +320,73 @@
 
 - mistake: a member that cannot start gets the grant again and again
   world: members=2 outages=0 fences=1 rows=0 formed=3 runs=1 surprises=0
-  file: plans/cluster/grants.plan
+  file: plans/cluster/start_rule.plan
   text: "!$node.report.cannot_start"
   instead: "$node.report"
 
 - mistake: any majority may start without the absent member
   world: members=3 outages=0 absences=1 rows=0 formed=4 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "{ proves_last_component($name, $present) }"
   instead: "{ $name }"
 
 - mistake: a minority may start without the absent members
   world: members=3 outages=0 absences=1 rows=0 formed=8 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "$present.size * 2 > members().size"
   instead: "true"
 
 - mistake: a component counts as the last although one of its servers is absent
   world: members=3 outages=0 absences=1 rows=0 formed=5 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "$inside.size == $report.companions.size"
   instead: "true"
 
 - mistake: copies of the view from clean stops prove the last component
   world: members=3 outages=0 absences=1 rows=0 formed=6 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "$report.view_record == 'galera'"
   instead: "true"
 
 - mistake: a component counts as the last although one of its servers names another
   world: members=3 outages=0 absences=1 rows=0 formed=7 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "$node.report.companions.sort == $report.companions.sort"
   instead: "true"
 
 - mistake: a component counts as the last although a server outside it has newer data
   world: members=3 outages=0 absences=1 rows=0 formed=8 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "position_of($node.report) == $newest)"
   instead: "true)"
 
 - mistake: a component counts as the last although the watcher last saw the absent member
   world: members=3 outages=0 absences=1 rows=0 formed=9 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "($recorded - $present.keys).empty"
   instead: "true"
 
 - mistake: a component counts as the last without any record of a watcher
   world: members=3 outages=0 absences=1 rows=0 formed=10 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "$recorded and ($recorded"
   instead: "!$recorded or ($recorded"
 
 - mistake: a member's view counts although the cluster has never seen it keep one
   world: members=3 outages=0 absences=1 rows=0 formed=11 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "$node.galera_witness and"
   instead: "true and"
 
 - mistake: a copy of the view counts although later components may have followed
   world: members=3 outages=0 absences=1 rows=0 formed=12 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "and $node.report.view_record"
   instead: ""
 
 - mistake: the view in data that was copied from another member counts
   world: members=3 outages=0 absences=1 rows=0 formed=13 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "and !$node.unproven and $node.report.view"
   instead: "and $node.report.view"
 
@@ -398,13 +398,13 @@
 
 - mistake: the cluster goes on without a member that has reported a forced component
   world: members=3 outages=0 absences=1 rows=0 formed=15 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "!$node.report or has_ordinary"
   instead: "true or has_ordinary"
 
 - mistake: the cluster goes on without a member that has reported a rival component
   world: members=3 outages=0 absences=1 rows=0 formed=16 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "reported_conflicts(reported()).empty"
   instead: "true"
 
@@ -416,6 +416,6 @@
 
 - mistake: the last component is not proven again for the grant
   world: members=3 outages=0 absences=1 rows=0 formed=18 runs=1 surprises=0
-  file: plans/cluster/outage.plan
+  file: plans/cluster/start_rule.plan
   text: "if !$absent.empty and has_last_component(servers() - $absent.keys)"
   instead: "if true"

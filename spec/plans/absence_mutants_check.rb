@@ -7,7 +7,7 @@ require 'tmpdir'
 RSpec.describe 'The tests of a start without an absent member' do
   root = File.expand_path('../..', __dir__)
   mutants = {
-    'outage' => {
+    'start_rule' => {
       '$present.size * 2 > members().size' => 'true',
       '$inside.size == $report.companions.size' => 'true',
       "$report.view_record == 'galera'" => 'true',
@@ -21,10 +21,11 @@ RSpec.describe 'The tests of a start without an absent member' do
       'reported_conflicts(reported()).empty' => 'true',
       '!$node.report or has_ordinary' => 'true or has_ordinary',
       'if !$absent.empty and has_last_component(servers() - $absent.keys)' => 'if true',
-      'position_of($own) >= 0 and' => '$own and'
+      '!$node.report.cannot_start' => '$node'
     },
+    'start_texts' => { 'position_of($own) >= 0 and' => '$own and' },
     'evidence' => { '$line != $void_lines[$name]' => 'false' },
-    'grants' => { 'with_missed_start(skipped())' => '$nodes', '!$node.report.cannot_start' => '$node' }
+    'grants' => { 'with_missed_start(skipped())' => '$nodes' }
   }
 
   define_method(:failures_with) do |part, text, instead|

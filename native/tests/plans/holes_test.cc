@@ -89,35 +89,35 @@ void PrintTo(const Hole& hole, std::ostream* to) { *to << hole.tool << ": " << h
 
 // Who asks has stopped, and that is enough; what the others said last is forgotten.
 const std::vector<Edit> kSilenceIsAbsence{
-    {"cluster/outage.plan", "still_trying().empty", "reported().any |$_, $node| { $node.report['state_uuid'] != undef and !$node.report['running'] }"},
-    {"cluster/outage.plan", "!is_held_for_round($node.report)", "$node.report['round'] == $round and !holds($node.report)"},
+    {"cluster/start_rule.plan", "still_trying().empty", "reported().any |$_, $node| { $node.report['state_uuid'] != undef and !$node.report['running'] }"},
+    {"cluster/start_rule.plan", "!is_held_for_round($node.report)", "$node.report['round'] == $round and !holds($node.report)"},
     {"cluster/outage.plan", "state born where primaries().empty", "state born"},
     {"cluster/outage.plan", "state born where all_gave_up()", "state born where $round == 0 and all_gave_up()"},
-    {"cluster/grants.plan", "memory_in_doubt() or !primaries().empty", "memory_in_doubt()"},
+    {"cluster/start_rule.plan", "memory_in_doubt() or !primaries().empty", "memory_in_doubt()"},
     {"cluster/grants.plan", "state unborn, stopped, granted, armed where !primaries()", "state unborn, armed where !primaries()"}};
-constexpr Edit kSafe{"cluster/outage.plan", "position_of($node.report) == newest_position() }",
+constexpr Edit kSafe{"cluster/start_rule.plan", "position_of($node.report) == newest_position() }",
                      "position_of($node.report) == newest_position() or $node.report['safe_to_bootstrap'] == true }"};
 
 const std::vector<Hole> kHoles{
-    {"markt-galera", "a fixed master", the_newest_starts, {{"cluster/outage.plan", "position_of($node.report) == newest_position() }", "true }"}}},
+    {"markt-galera", "a fixed master", the_newest_starts, {{"cluster/start_rule.plan", "position_of($node.report) == newest_position() }", "true }"}}},
     {"markt-galera", "whom no probe reaches is taken for absent", nobody_starts_alone, kSilenceIsAbsence},
     {"Pacemaker", "positions are compared, histories are not", nobody_starts_among_two_histories,
-     {{"cluster/outage.plan", "state_uuids().size > 1 or ($state_uuid and $data.uuid and $state_uuid != $data.uuid)", "false"}}},
+     {{"cluster/start_rule.plan", "state_uuids().size > 1 or ($state_uuid and $data.uuid and $state_uuid != $data.uuid)", "false"}}},
     {"Pacemaker", "who is marked safe does not wait for the others", whoever_is_marked_safe_has_no_advantage, {kSafe}},
     {"Pacemaker", "it waits and names nobody", everybody_says_whom_it_waits_for,
-     {{"cluster/outage.plan", "${names_of(not_held())} to stop and report", "all members to stop and report"}}},
+     {{"cluster/start_texts.plan", "${who} to stop and report", "all members to stop and report"}}},
     {"mariadb-operator", "safe_to_bootstrap counts without a position", whoever_is_marked_safe_has_no_advantage, {kSafe}},
     {"mariadb-operator", "after ten minutes the evidence is thrown away", evidence_lasts,
      {{"cluster/grants.plan", "  action grant_start {", "  action forget_what_is_old {\n    _ <- state born where !reported().empty\n    _ <- state born after 600s\n    $nodes = all_noted($nodes, { report => undef })\n  }\n\n  action grant_start {"}}},
     {"Percona", "where nobody knows a position the first one starts", nobody_starts_who_knows_no_position,
-     {{"cluster/outage.plan", "position_of($node.report) >= 0 and", "true and"},
-      {"cluster/outage.plan", "!without_position().empty", "false"},
-      {"cluster/outage.plan", "!set_back().empty", "false"},
-      {"cluster/outage.plan", "newest_position() < highest_of($state_uuid)", "false"}}},
+     {{"cluster/start_rule.plan", "position_of($node.report) >= 0 and", "true and"},
+      {"cluster/start_rule.plan", "!without_position().empty", "false"},
+      {"cluster/start_rule.plan", "!members_set_back().empty", "false"},
+      {"cluster/start_rule.plan", "newest_position() < highest_of($state_uuid)", "false"}}},
     {"Bitnami", "who sees no peer starts a cluster", nobody_starts_alone, kSilenceIsAbsence},
     {"all", "the highest position ever seen is not remembered", nobody_starts_with_less_than_was_there,
-     {{"cluster/outage.plan", "!set_back().empty", "false"},
-      {"cluster/outage.plan", "newest_position() < highest_of($state_uuid)", "false"}}},
+     {{"cluster/start_rule.plan", "!members_set_back().empty", "false"},
+      {"cluster/start_rule.plan", "newest_position() < highest_of($state_uuid)", "false"}}},
     {"all", "a run does not say whom it waits for", everybody_says_whom_it_waits_for,
      {{"cluster/outlook.plan", "{ missing() }", "{ undef }"}}},
 };
