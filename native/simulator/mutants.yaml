@@ -296,25 +296,25 @@
 
 - mistake: a member swaps its data before the others have stopped
   world: members=2 outages=0 swaps=1 rows=0 formed=1 runs=3 surprises=0
-  file: plans/cluster/jobs.plan
+  file: plans/cluster/restores.plan
   text: "and members().all |$name, $node| { has_fulfilled($name, $node.report) }"
   instead: "and members().any |$name, $node| { has_fulfilled($name, $node.report) }"
 
 - mistake: a restore starts the cluster on a member that could not swap
   world: members=2 outages=0 swaps=1 rows=0 formed=1 runs=3 surprises=0
-  file: plans/cluster/jobs.plan
+  file: plans/cluster/restores.plan
   text: "{ member => first_of($swapped), informed => true }"
   instead: "{ member => first_of(restorers()), informed => true }"
 
 - mistake: a restore can be cancelled while the members swap
   world: members=2 outages=0 swaps=1 rows=0 formed=1 runs=3 surprises=0
-  file: plans/cluster/jobs.plan
+  file: plans/cluster/restores.plan
   text: "    if is_swapping() {"
   instead: "    if is_swapping() and false {"
 
 - mistake: a restore waits for ever for a member whose job has failed
   world: members=2 outages=0 swaps=1 rows=0 formed=1 runs=1 surprises=0
-  file: plans/cluster/jobs.plan
+  file: plans/cluster/restores.plan
   text: "$others.empty or (!is_swapping() and $others.size < restorers().size)"
   instead: "$others.empty"
 
