@@ -6,7 +6,8 @@ RSpec.describe 'docs/waiting.md' do
   # "a role in cluster '${name}'"; what is interpolated may hold braces itself.
   interpolation = /\$\{(?<inside>(?:[^{}]|\{\g<inside>\})*)\}/
   reasons = Dir[File.join(root, 'plans/**/*.plan')].flat_map do |file|
-    File.readlines(file).grep(/'for' *=>/).flat_map { |line| line.gsub(interpolation, '…').scan(/"([^"]*)"/).flatten }
+    File.readlines(file).grep(/'for' *=>| waiting\("/)
+        .flat_map { |line| line.gsub(interpolation, '…').scan(/"([^"]*)"/).flatten }
   end
   sections = File.readlines(File.join(root, 'docs/waiting.md'), chomp: true).grep(/^### /)
                  .map { |line| line.delete_prefix('### ') }
