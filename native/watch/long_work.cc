@@ -75,6 +75,10 @@ bool is_transfer(const Process& one) {
   return one.in_unit && !is_server(one) && has(content(one.path / "cmdline"), "wsrep_sst_");
 }
 
+bool runs_mariabackup(const Process& one) {
+  return is_transfer(one) && has(content(one.path / "cmdline"), "wsrep_sst_mariabackup");
+}
+
 bool is_recovery(const Process& one) {
   if (!is_server(one)) return false;
   const std::string arguments = content(one.path / "cmdline");
@@ -155,6 +159,7 @@ std::optional<LongWork> find_long_work(const WorkSources& sources, Server server
   if (main == all.end()) return std::nullopt;
   LongWork work = work_of(task_of(all, server), *main);
   if (work.task.empty()) return std::nullopt;
+  work.by_mariabackup = work.task == "donation" && std::ranges::any_of(all, runs_mariabackup);
   // A joiner's server writes what the others commit to its gcache, even if the transfer hangs.
   bool readable = false;
   for (const auto& one : all) {

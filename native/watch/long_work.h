@@ -26,6 +26,7 @@ struct LongWork {
   std::int64_t written_bytes = 0;
   DiskWaits disk_waits = {};
   std::optional<std::int64_t> pages_left = {};  // in the last batch of a recovery, by InnoDB's log
+  bool by_mariabackup = false;                  // of a donation
 };
 
 struct WorkSources {

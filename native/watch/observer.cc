@@ -196,6 +196,7 @@ Seen Observer::State::seen_with(Server server, Answer answer, const std::string&
   seen.slow_logins = seen.probed.timed_out && Clock::now() < last_reply + SilenceMeter::kHangTime;
   client_may_lock = seen.answer.local_state != "Synced" && seen.probed.client_may_lock.value_or(client_may_lock);
   seen.locked_by_client = client_may_lock && !long_work.is_donating();
+  seen.donates_online = long_work.is_donating_online();
   seen.failed_starts = starts.observe(server, long_work.is_transferring());
   return seen;
 }

@@ -243,6 +243,7 @@ struct Seen {
   std::optional<Silence> silence = {};
   bool slow_logins = false;                    // while it answers the clients that it has
   bool locked_by_client = false;               // see Probed::client_may_lock
+  bool donates_online = false;                 // it sends its data by mariabackup, and so can take writes
 
   bool operator==(const Seen&) const = default;
 };

@@ -52,6 +52,7 @@ boost::json::object WorkMonitor::sample(Server server, bool synced, std::int64_t
   const auto work = find_long_work(sources_, server);
   transferring_ = work && work->task == "transfer";
   donating_ = work && work->task == "donation";
+  donating_online_ = work && work->by_mariabackup;
   if (!work || !donating_) {
     donated_bytes_.reset();
   } else if (!donated_bytes_) {

@@ -21,6 +21,7 @@ class WorkMonitor {
   // Whether the last sample found a server that receives a state transfer, however briefly.
   [[nodiscard]] bool is_transferring() const { return transferring_; }
   [[nodiscard]] bool is_donating() const { return donating_; }
+  [[nodiscard]] bool is_donating_online() const { return donating_online_; }
 
  private:
   boost::json::object sample(Server server, bool synced, std::int64_t flush_bytes, WorkMeter::Time now);
@@ -34,6 +35,7 @@ class WorkMonitor {
 
   std::atomic<bool> transferring_ = false;
   std::atomic<bool> donating_ = false;
+  std::atomic<bool> donating_online_ = false;
   Server server_ = Server::down;
   std::int64_t flush_bytes_ = 0;
   WorkMeter::Time due_{};

@@ -106,6 +106,16 @@ TEST(Duties, StayWithADonorThatServesAlone) {
   EXPECT_EQ(assess(it.seen, it.circumstances).readers, Readers::open);
 }
 
+TEST(Duties, OfTheWriterStayWithADonorThatTakesWrites) {
+  Situation it;
+  it.seen.answer.local_state = "Donor/Desynced";
+  it.seen.replication = Replication{.desynced_seconds = 60};
+  EXPECT_EQ(assess(it.seen, it.circumstances).writer, Fitness::desynced);
+  it.seen.donates_online = true;
+  EXPECT_EQ(assess(it.seen, it.circumstances).writer, Fitness::busy);
+  EXPECT_NE(assess(it.seen, it.circumstances).refusal, "");
+}
+
 TEST(Duties, StayOnOneLineOfTheHealthPort) {
   Situation it = with_faults(faults().at("read_only"), faults().at("disk_full"));
   it.seen.answer.node_name = "db1\r\n";

@@ -49,6 +49,9 @@ TEST_F(FakeProc, NamesTheWorkOfTheUnitsServer) {
   EXPECT_EQ(find(Server::running).task, "donation");
   EXPECT_EQ(find(Server::starting).task, "transfer");
   EXPECT_EQ(find(Server::starting).written_bytes, 430);
+  EXPECT_FALSE(find(Server::running).by_mariabackup);
+  write("30/cmdline", "bash /usr/bin/wsrep_sst_mariabackup --role donor");
+  EXPECT_TRUE(find(Server::running).by_mariabackup);
 }
 
 TEST_F(FakeProc, ReadsThePagesOfARecoveryFromTheLastLineOfAPlainFile) {

@@ -44,7 +44,8 @@ void detect_in_primary(const Seen& seen, const Answer& answer, const Circumstanc
   found.donor = answer.local_state == "Donor/Desynced";
   const bool withdraws = found.donor && !rules.when_donor && !seen.verdicts.contains("serves_alone");
   found.brief_donor = withdraws && brief;
-  found.long_donor = withdraws && !brief && !seen.locked_by_client;
+  found.online_donor = withdraws && !brief && seen.donates_online;
+  found.long_donor = withdraws && !brief && !seen.donates_online && !seen.locked_by_client;
   found.locked_by_client = withdraws && !brief && seen.locked_by_client;
   found.behind = lag >= (found.donor ? kMaxDesyncedLagSeconds : kMaxLagSeconds);
   found.desynced_and_behind = found.donor && found.behind;

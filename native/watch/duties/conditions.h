@@ -38,8 +38,9 @@ struct Conditions {
 
   bool replication_off = false;
   bool not_synced = false;
-  bool donor = false;  // or desynced; the next three apply only if the rules withdraw donors
+  bool donor = false;  // or desynced; the next four apply only if the rules withdraw donors
   bool brief_donor = false;
+  bool online_donor = false;  // mariabackup lets it take writes, so a handover would only interrupt them
   bool long_donor = false;
   bool locked_by_client = false;
   bool stays_desynced = false;

@@ -57,6 +57,7 @@ constexpr auto kDutyTable = std::to_array<DutyRow>({
   {&C::no_answer,            "member_down",       W::unfit,    R::closed, D::yes,  D::yes,  kState, kNoAnswer},
   {&C::not_synced,           "member_down",       W::unfit,    R::closed, D::yes,  D::yes,  kState, kNotSynced},
   {&C::long_donor,           "member_withdrawn",  W::desynced, R::keep,   D::yes,  D::yes,  kState, kDonor},
+  {&C::online_donor,         "member_withdrawn",  W::busy,     R::keep,   D::yes,  D::yes,  kState, kDonor},
   {&C::locked_by_client,     "member_withdrawn",  W::busy,     R::keep,   D::yes,  D::yes,  kState, kDonor},
   {&C::rejects_queries,      "queries_rejected",  W::unfit,    R::closed, D::yes,  D::yes,  kFault, kRejects},
   {&C::refuses_clients,      "clients_refused",   W::unfit,    R::closed, D::yes,  D::yes,  kFault, kRefuses},
