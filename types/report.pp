@@ -15,8 +15,8 @@
 # `own_seqno`: the position up to which its rows did not come from the other members; -1 after a full state transfer.
 # `invocation`: the systemd invocation of its server. `shared`: what the cluster has sent it about a start that it missed.
 # `has_own_rows`: whether the others may lack some of its rows. `needs_transfer`, `forced`, `restored`, `zero_seqno`,
-# `components`, `kept_copies`, `verdict`, `rebuilt`, `release`, `needs_upgrade`, `protocol_refused`, `restore`,
-# `recovery_error`, `view_record`: see `galera_observe`.
+# `components`, `departures`, `kept_copies`, `verdict`, `rebuilt`, `release`, `needs_upgrade`, `protocol_refused`,
+# `restore`, `recovery_error`, `view_record`: see `galera_observe`.
 # `cannot_start`: its last bootstrap has failed, or its last start could not check the fence.
 # `unkept`: why its data could not be kept aside at the last attempt to replace it, and for which `Galera::Rebuild`.
 # `sst_methods`: the `wsrep_sst_method` of its `running` server, and the one for its `next` start.
@@ -62,6 +62,7 @@ type Galera::Report = Struct[{
   Optional[restored]         => Optional[Boolean],
   Optional[zero_seqno]       => Optional[Integer],
   Optional[components]       => Optional[Array[Galera::Component]],
+  Optional[departures]       => Optional[Array[Integer]],
   Optional[kept_copies]      => Optional[Array[String]],
   Optional[verdict]          => Optional[String],
   Optional[rebuilt]          => Optional[String],

@@ -22,7 +22,7 @@ plan_layer(watch
           long_work.cc work_meter.cc work_monitor.cc writer/election.cc writer/elector.cc writer/writer_table.cc
           writer/binlog_filters.cc writer/client_sockets.cc ip_address.cc writer/lock_plugin.cc writer/proxies.cc writer/writer_sessions.cc writer/writer_term.cc
           writer/stop_notice.cc keepalive.cc disk_meter.cc fault_history.cc duties/availability.cc duties/conditions.cc duties/duties.cc
-          fence_witness.cc silence_meter.cc vital_signs.cc gcache_file.cc
+          fence_witness.cc silence_meter.cc vital_signs.cc gcache_file.cc departures.cc saved_view.cc
   DEPENDS protocol transport base
   SYSTEM ${MARIADB_STATIC} ${ZLIB_STATIC} ${SYSTEMD} OpenSSL::SSL OpenSSL::Crypto Threads::Threads dl m plan_boost)
 target_include_directories(plan_watch SYSTEM PRIVATE ${PLAN_DEPS}/libmariadb/include)

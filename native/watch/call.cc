@@ -5,6 +5,7 @@
 #include "protocol/exchange.h"
 #include "protocol/fields.h"
 #include "protocol/path.h"
+#include "watch/departures.h"
 
 namespace plan::watch {
 namespace {
@@ -85,6 +86,11 @@ json::object write_details(const Seen& seen) {
   for (const auto& [name, value] : seen.answer.settings) settings[name] = value;
   json::object all = write_clients(seen.writer);
   all["components"] = to_json(seen.components);
+  if (const auto seqnos = departures_in(seen.components); !seqnos.empty()) {
+    all["departures"] = json::array(seqnos.begin(), seqnos.end());
+  }
+  if (seen.view_on_disk == ViewOnDisk::restorable) all["saved_view"] = "restorable";
+  if (seen.view_on_disk == ViewOnDisk::unapplied) all["saved_view"] = "unapplied";
   all["settings"] = std::move(settings);
   add_duties(all, seen.duties);
   if (seen.low_disk) all["low_disk"] = printable(*seen.low_disk);

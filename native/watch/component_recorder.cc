@@ -49,11 +49,22 @@ void ComponentRecorder::follow(const Answer& answer, const std::string& invocati
                             .left_primary = std::exchange(left_primary_, false),
                             .unobserved = unobserved_,
                             .previous = last_ ? std::optional(last_->component) : std::nullopt,
-                            .previous_seqno = seqno_};
+                            .previous_seqno = seqno_,
+                            .datadir = answer.directories.empty() ? "" : answer.directories.front()};
     unwritten_.push_back(*last_);
   }
   unobserved_ = false;
   seqno_ = answer.seqno.value_or(0);
+}
+
+void ComponentRecorder::amend(const std::function<ComponentRecords(ComponentRecords)>& change) {
+  if (writing_.valid() && writing_.wait_for(std::chrono::seconds(0)) == std::future_status::ready) finish_writing();
+  if (writing_.valid() || !unwritten_.empty()) return;
+  const ComponentRecords before = records();
+  ComponentRecords after = change(before);
+  if (after == before) return;
+  being_written_ = 0;
+  writing_ = std::async(std::launch::async, write_components, path_, std::move(after));
 }
 
 void ComponentRecorder::start_writing() {

@@ -27,6 +27,10 @@ class ComponentRecorder {
 
   // Takes each poll. `invocation` identifies the server process. `read` is called until the component is known.
   void observe(const Answer& answer, const std::string& invocation, const ReadComponent& read);
+  // Changes the file, unless a write is under way. So call it at each poll for as long as its reason holds.
+  void amend(const std::function<ComponentRecords(ComponentRecords)>& change);
+  // The last seqno that was sampled in the last known component
+  [[nodiscard]] std::int64_t last_seqno() const { return last_ ? seqno_ : kUnknownDeparture; }
   // Waits until all that was observed is on disk, or could not be written.
   void flush();
   [[nodiscard]] ComponentRecords records() const { return read_components(path_); }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <climits>
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
@@ -36,13 +37,29 @@ bool stayed_primary(const ComponentRecord& last, const ComponentChange& change) 
   return !change.unobserved || last.component.view + 1 == change.component.view;
 }
 
+// A missing or damaged one counts as none.
+std::optional<UnappliedView> read_unapplied_view(const boost::json::value* json) {
+  if (json == nullptr) return std::nullopt;
+  protocol::Fields fields(*json, "");
+  UnappliedView view{fields.text("id")};
+  const auto* peers = fields.list("peers", kMaxMembers);
+  if (peers == nullptr || fields.error()) return std::nullopt;
+  for (const auto& peer : *peers) {
+    if (peer.is_string()) view.peers.emplace(peer.get_string());
+  }
+  return view;
+}
+
 std::optional<ComponentRecord> read_record(const boost::json::value& json) {
   protocol::Fields fields(json, "");
   const auto number = [&](std::string_view name) { return static_cast<std::int64_t>(fields.number(name)); };
   ComponentRecord record{.component = {fields.text("state_uuid"), number("view"), number("from")},
                          .to = number("to"),
                          .since = number("since"),
-                         .invocation = fields.optional_text("invocation")};
+                         .invocation = fields.optional_text("invocation"),
+                         .datadir = fields.optional_text("datadir", PATH_MAX),
+                         .unapplied_view = read_unapplied_view(fields.find("unapplied_view"))};
+  if (const auto* left = fields.find("left_at"); left != nullptr && left->is_int64()) record.left_at = left->get_int64();
   const auto* members = fields.list("members", kMaxMembers);
   if (members == nullptr || fields.error()) return std::nullopt;
   for (const auto& name : *members) {
@@ -50,6 +67,29 @@ std::optional<ComponentRecord> read_record(const boost::json::value& json) {
     record.component.members.emplace_back(name.get_string());
   }
   return record;
+}
+
+boost::json::object reported_fields(const ComponentRecord& record) {
+  const Component& component = record.component;
+  return {
+      {"state_uuid", component.state_uuid},
+      {"view", component.view},
+      {"from", component.from},
+      {"to", record.to},
+      {"members", boost::json::array(component.members.begin(), component.members.end())},
+      {"since", record.since},
+      {"invocation", record.invocation},
+  };
+}
+
+boost::json::object stored_fields(const ComponentRecord& record) {
+  boost::json::object fields = reported_fields(record);
+  if (!record.datadir.empty()) fields["datadir"] = record.datadir;
+  if (record.left_at) fields["left_at"] = *record.left_at;
+  if (const auto& view = record.unapplied_view) {
+    fields["unapplied_view"] = {{"id", view->id}, {"peers", boost::json::array(view->peers.begin(), view->peers.end())}};
+  }
+  return fields;
 }
 
 bool write_all(const Descriptor& file, std::string_view text) {
@@ -80,24 +120,14 @@ ComponentRecords with_change(ComponentRecords records, const ComponentChange& ch
     if (one.component == change.previous) one.to = std::max(one.to, change.previous_seqno);
     one.to = std::min(one.to, added.from - 1);
   }
-  records.push_back({.component = added, .to = added.from, .since = since, .invocation = change.invocation});
+  records.push_back({added, added.from, since, change.invocation, change.datadir});
   if (records.size() > kKept) records.erase(records.begin(), records.end() - kKept);
   return records;
 }
 
 boost::json::array to_json(const ComponentRecords& records) {
   boost::json::array all;
-  for (const auto& [component, to, since, invocation] : records) {
-    all.push_back(boost::json::object{
-        {"state_uuid", component.state_uuid},
-        {"view", component.view},
-        {"from", component.from},
-        {"to", to},
-        {"members", boost::json::array(component.members.begin(), component.members.end())},
-        {"since", since},
-        {"invocation", invocation},
-    });
-  }
+  for (const auto& record : records) all.push_back(reported_fields(record));
   return all;
 }
 
@@ -121,7 +151,9 @@ Status write_components(const std::string& path, const ComponentRecords& records
     const int cause = errno;
     return Error{"components", "cannot write " + path + ": " + std::generic_category().message(cause)};
   };
-  const std::string text = boost::json::serialize(to_json(records)) + "\n";
+  boost::json::array all;
+  for (const auto& record : records) all.push_back(stored_fields(record));
+  const std::string text = boost::json::serialize(all) + "\n";
   const std::string temporary = path + ".new";
   const Descriptor file(::open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
   if (!file.valid() || !write_all(file, text) || ::fsync(file.get()) != 0) return failed();

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -26,11 +27,24 @@ struct Component {
   bool operator==(const Component&) const = default;
 };
 
+// A later view that Galera has saved while the server still applied earlier writes (saved_view.h)
+struct UnappliedView {
+  std::string id;
+  std::set<std::string> peers = {};  // the addresses of its other servers
+
+  bool operator==(const UnappliedView&) const = default;
+};
+
+inline constexpr std::int64_t kUnknownDeparture = -1;
+
 struct ComponentRecord {
   Component component;
   std::int64_t to = 0;     // the highest seqno that is known to belong to it
   std::int64_t since = 0;  // `from` of the component since which this server process has been Primary without a break
   std::string invocation;  // identifies that process
+  std::string datadir = {};
+  std::optional<std::int64_t> left_at = {};  // the server's position when it ended or lost its quorum (departures.h)
+  std::optional<UnappliedView> unapplied_view = {};
 
   bool operator==(const ComponentRecord&) const = default;
 };
@@ -45,11 +59,13 @@ struct ComponentChange {
   bool unobserved = false;    // for some time since then, its state was unknown
   std::optional<Component> previous = {};
   std::int64_t previous_seqno = 0;  // the last one that was sampled while `previous` was current
+  std::string datadir = {};
 };
 
 // Returns `records` unchanged if this server process is already recorded in the component.
 [[nodiscard]] ComponentRecords with_change(ComponentRecords records, const ComponentChange& change);
 
+// For the orchestrator, which drops a record with a field that it does not know. The file has more.
 [[nodiscard]] boost::json::array to_json(const ComponentRecords& records);
 // A missing or damaged file has no records.
 [[nodiscard]] ComponentRecords read_components(const std::string& path);

@@ -8,6 +8,7 @@
 #include <iostream>
 #include <string>
 #include <string_view>
+#include <thread>
 #include <vector>
 
 #include "base/openssl.h"
@@ -16,6 +17,7 @@
 #include "watch/database.h"
 #include "watch/gcache_file.h"
 #include "watch/log.h"
+#include "watch/saved_view.h"
 #include "watch/service.h"
 #include "watch/writer/stop_notice.h"
 
@@ -38,6 +40,7 @@ constexpr std::string_view kUsage =
     "  --unavailable-when-read-only    503 while the server is read-only\n"
     "  --reserve-writer                be the writer only while no other member can\n"
     "  --hand-over                     before the server stops: if it is the writer, give it up to 10 seconds to hand over\n"
+    "  --await-peer                    before the server starts: wait if Galera would restore a cluster that lacks writes\n"
     "  --probe PID                     check once whether this server serves a client: prints served, refused or unknown\n"
     "  --gcache-end FILE               print the last seqno in the gcache of a server that has crashed, if that is known\n"
     "  --cards DIRECTORY               where agent runs write the watcher's settings (default: /var/lib/galera-watch)\n"
@@ -85,6 +88,12 @@ int hand_over(const plan::watch::Options& options) {
   return 1;
 }
 
+int await_peer(const std::string& components_file) {
+  plan::watch::await_peer_of_view(components_file, plan::watch::galera_listens,
+                                  [] { std::this_thread::sleep_for(std::chrono::milliseconds(500)); });
+  return 0;
+}
+
 int run(const plan::watch::Options& options) {
   plan::transport::initialize();
   const auto done = plan::watch::run_service(options);
@@ -103,6 +112,7 @@ int main(int argc, char** argv) {
   plan::watch::Options options;
   std::optional<int> probed;
   bool hands_over = false;
+  bool awaits_peer = false;
   const std::vector<std::string_view> words(argv + 1, argv + argc);
   for (std::size_t i = 0; i < words.size(); ++i) {
     const std::string_view word = words[i];
@@ -126,6 +136,8 @@ int main(int argc, char** argv) {
       options.rules.reserve_writer = true;
     } else if (word == "--hand-over") {
       hands_over = true;
+    } else if (word == "--await-peer") {
+      awaits_peer = true;
     } else if (word == "--probe" && has_value) {
       probed = read_positive<int>(words[++i]);
       if (!probed) return wrong_use("'" + std::string(words[i]) + "' is not a process ID");
@@ -148,6 +160,7 @@ int main(int argc, char** argv) {
   if (probed) return probe_once(*probed, options.cards);
   options.watcher.probe = options.cards;
   options.watcher.components = options.cards + "/" + std::string(plan::watch::kComponentsFile);
+  if (awaits_peer) return await_peer(options.watcher.components);
   options.watcher.status = "/var/lib/galera-member/status";
   return run(options);
 }

@@ -10,6 +10,7 @@
 #include "watch/account_meter.h"
 #include "watch/component_recorder.h"
 #include "watch/database.h"
+#include "watch/departures.h"
 #include "watch/disk_meter.h"
 #include "watch/disk_space.h"
 #include "watch/fault_history.h"
@@ -18,6 +19,7 @@
 #include "watch/prober.h"
 #include "watch/puppet_agent.h"
 #include "watch/replication_meter.h"
+#include "watch/saved_view.h"
 #include "watch/server_state.h"
 #include "watch/silence_meter.h"
 #include "watch/stall_meter.h"
@@ -87,6 +89,7 @@ struct Observer::State {
   Result<Seen> look_without_systemd(const Error& error);
   AgentState look_at_agent();
   Answer ask_server(const Unit& server);
+  void record_history(const Unit& server, const Answer& answer);
   Seen seen_with(Server server, Answer answer, const std::string& invocation);
 };
 
@@ -143,7 +146,7 @@ Answer Observer::State::ask_server(const Unit& server) {
   // A server that refuses or closes the connection is not merely slow.
   const bool waits = answer.sql != Sql::silent || answer.connections_full || database.descriptor() >= 0;
   silence = silence_meter.observe(pid, waits ? answer : Answer{}, [&](int port) { return traffic.has_replied(pid, port); }, Clock::now());
-  recorder.observe(answer, server.invocation, [this] { return database.read_component(); });
+  record_history(server, answer);
   database.free_reserved_connection();
   if (answer.sql == Sql::denied) {
     login.say(Level::warning, "cannot log in to the database server as root: " + database.refusal() +
@@ -155,6 +158,24 @@ Answer Observer::State::ask_server(const Unit& server) {
   if (answer.sql != sql) unit.reset();
   sql = answer.sql;
   return answer;
+}
+
+// The last record is amended before the next one can follow it.
+void Observer::State::record_history(const Unit& server, const Answer& answer) {
+  recorder.amend([&](ComponentRecords records) {
+    if (records.empty()) return records;
+    if (records.back().invocation != server.invocation) {
+      const auto start = start_position_of("/proc/" + std::to_string(server.main_pid));
+      return start ? with_start(std::move(records), *start) : records;
+    }
+    if (answer.sql != Sql::ok) return records;
+    if (answer.cluster_status != "Primary" || !answer.view) return with_lost_quorum(std::move(records), recorder.last_seqno());
+    const auto view = view_ahead_of(answer);
+    const auto peers = view ? galera_peers(server.main_pid) : std::nullopt;
+    records.back().unapplied_view = peers ? std::optional(UnappliedView{view->id, *peers}) : std::nullopt;
+    return records;
+  });
+  recorder.observe(answer, server.invocation, [this] { return database.read_component(); });
 }
 
 Result<Seen> Observer::look() {
@@ -188,6 +209,7 @@ Seen Observer::State::seen_with(Server server, Answer answer, const std::string&
   seen.slow_disk = disk_meter.is_slow(server == Server::running ? seen.answer : Answer{}, disk_waits, Clock::now());
   seen.history = history.observe(server, seen.answer, Clock::now());
   seen.components = recorder.records();
+  if (server == Server::starting || server == Server::down) seen.view_on_disk = view_on_disk(seen.components);
   seen.last_run = last_run(agent);
   seen.work = status_files.read();
   if (auto work = long_work.poll(seen, Clock::now()); !work.empty()) seen.work["server"] = std::move(work);

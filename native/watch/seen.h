@@ -216,6 +216,9 @@ struct DutyReport {
   bool operator==(const DutyReport&) const = default;
 };
 
+// What a crash has left of the server's last component (saved_view.h)
+enum class ViewOnDisk : std::uint8_t { none, restorable, unapplied };
+
 struct Seen {
   Server server = Server::down;
   Answer answer;
@@ -244,6 +247,7 @@ struct Seen {
   bool slow_logins = false;                    // while it answers the clients that it has
   bool locked_by_client = false;               // see Probed::client_may_lock
   bool donates_online = false;                 // it sends its data by mariabackup, and so can take writes
+  ViewOnDisk view_on_disk = ViewOnDisk::none;  // of a server that starts
 
   bool operator==(const Seen&) const = default;
 };

@@ -52,6 +52,7 @@ Puppet::Type.newtype(:galera_observe) do
     | `restored` | whether the data was restored with `mariadb-backup`, and has not been in a cluster since |
     | `zero_seqno` | the seqno of a stopped server whose cluster ran with the zero state UUID; else undef |
     | `components` | the last Primary components that the server was in, as `galera-watch` recorded them: an array of `Galera::Component` |
+    | `departures` | the positions at which the server has left those components, by a stop, a crash or a lost link |
     | `kept_copies` | the copies of the data directory that were made before a full state transfer or a restore |
     | `verdict` | why Galera has rejected the data: `outvoted` by a majority, `tied`, or `unclear` without a known vote; else undef |
     | `rebuilt` | the id of the last rebuild for which `galera_member` has cleared the data, or undef |

@@ -68,6 +68,17 @@ RSpec.describe 'start-mariadbd' do
     expect([out, status.success?]).to eq(["mariadbd --a --b --wsrep_start_position=U:7\n", true])
   end
 
+  it 'S34: tells the watcher its position, and whether this member was ready with that data' do
+    File.write(path('bin/mariadbd'), 'echo "$GALERA_START_POSITION"', mode: 'a')
+    File.write(path('incarnation'), "mine\n")
+    told = [[], [nil], %w[mine], %w[theirs]].map do |origin|
+      FileUtils.touch(path('galera-ready')) unless origin.empty?
+      File.write(path('galera-incarnation'), "#{origin.first}\n") if origin.first
+      start.first.lines.last.chomp
+    end
+    expect(told).to eq(['U 7 other', 'U 7 own', 'U 7 own', 'U 7 other'])
+  end
+
   it 'starts nothing and leaves its token if the member was held during the recovery' do
     program('recovery', 'rm "$GALERA_STATE_DIR/released"; echo WSREP: Recovered position: U:7')
     token('boot-1', 'grant-1')

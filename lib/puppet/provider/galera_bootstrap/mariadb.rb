@@ -128,7 +128,7 @@ Puppet::Type.type(:galera_bootstrap).provide(:mariadb) do
 
   def prepare_data
     marks.note_interrupted_ddl
-    marks.clear_forced
+    allow_start
     marks.clear_rejection
     state.rebuilt = nil if marks.diverged? # the transfer has not happened
     begin_new_history if resource.new_history?

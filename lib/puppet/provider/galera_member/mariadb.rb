@@ -120,7 +120,7 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
     enter_history if resource[:history] && resource[:beginning]
     datadir.forget_cache if @outcome.status.disconnected?
     pass_gate
-    marks.clear_forced
+    allow_start
     Kernel.sleep(resource[:delay])
   end
 

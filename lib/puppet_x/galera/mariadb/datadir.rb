@@ -115,6 +115,12 @@ module PuppetX
         File.exist?(File.join(path, VIEW)) ? VIEW : KEPT_VIEW
       end
 
+      # The server then joins as a new node, and Galera does not try to restore its last component.
+      def put_view_aside
+        view = File.join(path, VIEW)
+        File.rename(view, File.join(path, KEPT_VIEW)) if File.exist?(view)
+      end
+
       # grastate.dat as a Hash, or nil when there is none.
       def grastate
         text = DataFile.text(path, GRASTATE)

@@ -62,6 +62,10 @@ module PuppetX
         view.match?(/^bootstrap: *0$/) && view[VIEW_ID] != read(JOINING)
       end
 
+      def ready?
+        exist?(READY)
+      end
+
       def needs_transfer?
         exist?(NEEDS_TRANSFER) || interrupted_ddl?
       end

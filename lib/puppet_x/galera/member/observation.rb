@@ -66,12 +66,20 @@ module PuppetX
       def origin(look, facts)
         stopped = !alive?(look)
         cut_off = stopped || %w[non-Primary Disconnected].include?(facts['cluster_status'])
-        { 'components' => Components.new.of(facts['state_uuid'], up_to: (facts['seqno'] if stopped)),
+        { **recorded_history(facts['state_uuid'], (facts['seqno'] if stopped)),
           'kept_copies' => kept_copies, 'drained' => Drain::Marker.new(@state).exist?,
           'needs_transfer' => stopped && @marks.needs_transfer?, 'restored' => stopped && @marks.restored?,
           'forced' => cut_off && @marks.forced?, 'verdict' => verdict(stopped, facts), 'rebuilt' => @state.rebuilt,
           'view_record' => @datadir.view_record, 'fence_unchecked' => File.exist?(MemberState::FENCE_UNCHECKED),
           'restore' => Background::JobRecord.new('restore', @state).summary }
+      end
+
+      # +position+: that of a stopped server.
+      def recorded_history(state_uuid, position)
+        components = Components.new
+        own = @marks.ready? && [nil, @state.incarnation].include?(@datadir.incarnation)
+        { 'components' => components.of(state_uuid, up_to: position),
+          'departures' => components.departures(state_uuid, up_to: position, stopped_at: (position if own)) }
       end
 
       # A new history, and a cluster that ran with the zero UUID, leave the same traces as a rejection.

@@ -42,6 +42,12 @@ module PuppetX
         settings.contradiction.tap { @bad_settings = settings.bad_settings? }
       end
 
+      # The cluster's plan has decided how this member starts, so the unit need not refuse it or wait for a peer.
+      def allow_start
+        marks.clear_forced
+        datadir.put_view_aside if Components.new.unapplied_view?
+      end
+
       # Before a start: what the server makes of such data shows later, if at all.
       def warn_of_downgrade
         warning = DataRelease.warning(datadir.path)

@@ -25,6 +25,28 @@ RSpec.describe PuppetX::Galera::Components do
     expect(components.of('U', up_to: 7)).to eq([record.merge('to' => 7)])
   end
 
+  def write(*changes)
+    File.write(file, JSON.generate(changes.map { |one| record.merge(one.transform_keys(&:to_s)) }))
+  end
+
+  it 'S34: has the known departures of this history that the data reaches' do
+    write({ left_at: 12, state_uuid: 'old' }, { left_at: 20 }, { from: 25, left_at: -1 }, { from: 30, left_at: 40 })
+    expect([components.departures('U'), components.departures('U', up_to: 35)]).to eq([[20, 40], [20]])
+  end
+
+  it 'S34: takes the position of a stopped server only for a last record that is still open' do
+    write({}, { from: 25 })
+    expect([30, 24, nil].map { |seqno| components.departures('U', stopped_at: seqno) }).to eq([[30], [], []])
+    write({ left_at: -1 })
+    expect(components.departures('U', stopped_at: 30)).to eq([])
+  end
+
+  it 'has an unapplied view only in its last record' do
+    unapplied = { unapplied_view: { id: 'view_id: 3 a 4', peers: [] } }
+    found = [[], [unapplied], [unapplied, {}]].map { |records| write(*records).then { components.unapplied_view? } }
+    expect(found).to eq([false, true, false])
+  end
+
   it 'has none in a damaged file' do
     ['', '[{', '{}'].each do |text|
       File.write(file, text)
