@@ -32,6 +32,9 @@
 #   a restart warn if the gcache does not last that long.
 # @param reboot_seconds
 #   The same for a reboot, and for a maintenance without an end; 600 by default.
+# @param wait_for_all_members
+#   Whether a recovery waits for every member. By default the cluster starts without one that cannot have newer data.
+#   Set this if operators may start a cut-off site by hand, since the other members cannot know that.
 # @param accept
 #   Checks whose findings you accept (docs/checks.md). Each is a hash with a `code`, and optionally the one `member` or
 #   `table` for which you accept it. They raise no alert and do not affect the health; the status counts them.
@@ -45,19 +48,20 @@
 #     cluster_size => 5,
 #   }
 define galera::cluster (
-  Enum['present', 'stopped', 'absent']       $ensure             = 'present',
-  Integer[1]                                 $cluster_size       = 3,
-  Optional[Boolean]                          $adopt              = undef,
-  Optional[Integer[1]]                       $sst_secret_version = undef,
-  Optional[Boolean]                          $replication_tls    = undef,
-  Pattern[/\A[a-z]\w*(::[a-z]\w*)*\z/]       $plan               = 'galera::cluster',
-  Hash[Pattern[/\A[a-z_]\w*\z/], Any, 0, 64] $parameters         = {},
-  Optional[Boolean]                          $allow_read_only    = undef,
-  Optional[Integer[0]]                       $restart_seconds    = undef,
-  Optional[Integer[0]]                       $reboot_seconds     = undef,
-  Array[Hash, 0, 200]                        $accept             = [],
-  Optional[Boolean]                          $own_keys           = undef,
-  Optional[Integer[1]]                       $key_version        = undef,
+  Enum['present', 'stopped', 'absent']       $ensure               = 'present',
+  Integer[1]                                 $cluster_size         = 3,
+  Optional[Boolean]                          $adopt                = undef,
+  Optional[Integer[1]]                       $sst_secret_version   = undef,
+  Optional[Boolean]                          $replication_tls      = undef,
+  Pattern[/\A[a-z]\w*(::[a-z]\w*)*\z/]       $plan                 = 'galera::cluster',
+  Hash[Pattern[/\A[a-z_]\w*\z/], Any, 0, 64] $parameters           = {},
+  Optional[Boolean]                          $allow_read_only      = undef,
+  Optional[Integer[0]]                       $restart_seconds      = undef,
+  Optional[Integer[0]]                       $reboot_seconds       = undef,
+  Array[Hash, 0, 200]                        $accept               = [],
+  Optional[Boolean]                          $own_keys             = undef,
+  Optional[Integer[1]]                       $key_version          = undef,
+  Optional[Boolean]                          $wait_for_all_members = undef,
 ) {
   galera::check_accepted($accept)
   $accept.filter |$one| { $one['member'] =~ Pattern[/\A[^.]+\z/] and $trusted['certname'] =~ Pattern[/\./] }.each |$one| {
@@ -79,17 +83,18 @@ define galera::cluster (
 
   # What is not given is left to the plan's own defaults.
   $given = {
-    'cluster_size'       => $cluster_size,
-    'adopt'              => $adopt,
-    'sst_secret_version' => $sst_secret_version,
-    'replication_tls'    => $replication_tls,
-    'own_keys'           => $own_keys,
-    'key_version'        => $key_version,
-    'allow_read_only'    => $allow_read_only,
-    'restart_seconds'    => $restart_seconds,
-    'reboot_seconds'     => $reboot_seconds,
-    'accepted_checks'    => $accept ? { [] => undef, default => $accept },
-    'planned_stop'       => $ensure ? { 'stopped' => true, default => undef },
+    'cluster_size'         => $cluster_size,
+    'adopt'                => $adopt,
+    'sst_secret_version'   => $sst_secret_version,
+    'replication_tls'      => $replication_tls,
+    'own_keys'             => $own_keys,
+    'key_version'          => $key_version,
+    'allow_read_only'      => $allow_read_only,
+    'restart_seconds'      => $restart_seconds,
+    'reboot_seconds'       => $reboot_seconds,
+    'wait_for_all_members' => $wait_for_all_members,
+    'accepted_checks'      => $accept ? { [] => undef, default => $accept },
+    'planned_stop'         => $ensure ? { 'stopped' => true, default => undef },
   }.filter |$_, $value| { $value != undef }
 
   # An heir may have a parameter of its own with the name of one that the plan does not offer.

@@ -14,6 +14,7 @@ enum class Start : std::uint8_t {
   // These need three members.
   stale_copies, one_stale_view, stale_safe_to_bootstrap, watched_together, never_watched, never_seen_with_view, early_copy, copied_data,
   own_rows, reported_force, reported_rival, emergency, ran_after_skip,
+  slow_appliers, one_slow_applier, unwatched_slow_appliers,
 };
 
 // How often each kind of trouble may come.

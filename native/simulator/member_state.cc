@@ -48,14 +48,17 @@ void add_status(const MemberState& member, HashBuilder& data) {
   data.set("state_uuid", text_or_undef(member.state_uuid));
 }
 
-// The watcher's record usually claims no seqno, because a change of the component takes none here.
 void add_view_record(const MemberState& member, HashBuilder& data) {
-  HashBuilder component;
-  component.set("state_uuid", Value::string(member.state_uuid));
-  component.set("from", Value::integer(0)).set("since", Value::integer(0));
-  component.set("to", Value::integer(member.watched_a_row ? 0 : -1));
-  component.set("members", texts_or_undef(member.watched_with));
-  if (!member.watched_with.empty()) data.set("components", Value::array({component.build()}));
+  std::vector<Value> components;
+  for (const RecordedComponent& one : member.components) {
+    HashBuilder component;
+    component.set("state_uuid", Value::string(member.state_uuid));
+    component.set("from", Value::integer(one.from)).set("since", Value::integer(one.since));
+    component.set("to", Value::integer(one.to)).set("members", texts_or_undef(one.members));
+    components.push_back(component.build());
+  }
+  if (!components.empty()) data.set("components", Value::array(std::move(components)));
+  if (member.left_at >= 0) data.set("departures", Value::array({Value::integer(member.left_at)}));
   if (!member.has_early_copy) data.set("view_record", Value::string(member.last_view > 0 ? "galera" : "stop"));
   data.set("safe_to_bootstrap", Value::boolean(member.companions.size() == 1));
 }

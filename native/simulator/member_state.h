@@ -12,6 +12,16 @@
 
 namespace plan::simulator {
 
+// A Galera::Component
+struct RecordedComponent {
+  std::int64_t from = 0;
+  std::int64_t to = 0;
+  std::int64_t since = 0;
+  std::vector<std::string> members;
+
+  friend bool operator==(const RecordedComponent&, const RecordedComponent&) = default;
+};
+
 // Texts are empty where nothing is known.
 struct MemberState {
   enum class Phase : std::uint8_t {
@@ -50,8 +60,8 @@ struct MemberState {
   std::string invocation;
   bool has_view_record = false;
   bool has_early_copy = false;                 // of its view, which proves nothing
-  std::vector<std::string> watched_with = {};  // the members of the last component that its watcher has recorded
-  bool watched_a_row = false;                  // that record claims the first seqno
+  std::vector<RecordedComponent> components = {};
+  std::int64_t left_at = -1;
 
   friend bool operator==(const MemberState&, const MemberState&) = default;
 };

@@ -417,5 +417,17 @@
 - mistake: the last component is not proven again for the grant
   world: members=3 outages=0 absences=1 rows=0 formed=18 runs=1 surprises=0
   file: plans/cluster/start_rule.plan
-  text: "if !$absent.empty and has_last_component(servers() - $absent.keys)"
+  text: "if !$absent.empty and can_do_without($absent)"
   instead: "if true"
+
+- mistake: the cluster starts from servers that had not applied the last writes of the absent member (S35)
+  world: members=3 outages=0 absences=1 rows=0 formed=19 runs=1 surprises=0
+  file: plans/cluster/start_rule.plan
+  text: "($recorded - $present.keys).empty"
+  instead: "true"
+
+- mistake: a member keeps its rows although the others have given its last seqno out again (S34)
+  world: members=3 outages=0 absences=1 rows=0 formed=21 runs=1 surprises=0
+  file: plans/cluster/divergence.plan
+  text: "or reused_seqno($name, $own, $theirs) or reused_seqno($other, $theirs, $own)"
+  instead: ""

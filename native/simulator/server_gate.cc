@@ -45,6 +45,7 @@ void Servers::pass_gate(std::size_t i, bool full_transfer, const Gate& gate) {
   one.last_copy = (one.last_copy || one.other_rows) && !kept && !one.may_discard;
   one.verdict = Server::Verdict::none;
   one.gives_up_all = true;
+  one.left_at = -1;
   if (gate.rebuild != 0) one.rebuilt = gate.rebuild;
 }
 

@@ -123,11 +123,6 @@ MemberState Servers::state(std::size_t i) const {
   for (const Name companion : one.companions) {
     if (!companion.empty()) companions.push_back(companion.text(Thing::node));
   }
-  std::vector<std::string> watched;
-  for (std::size_t other = 0; other < size_; ++other) {
-    const bool seen = one.recorded != 0 ? has(one.recorded, other) : watched_ == Watched::together || (watched_ == Watched::alone && other == i);
-    if (seen) watched.push_back(certname(other));
-  }
   return {.phase = one.phase == Server::Phase::stopped ? Seen::stopped
                    : one.phase == Server::Phase::disconnected ? Seen::disconnected
                    : one.joins()                       ? Seen::starting
@@ -142,7 +137,7 @@ MemberState Servers::state(std::size_t i) const {
           .companions = std::move(companions), .boot_id = one.boot.text(Thing::boot), .incarnation = one.disk.text(Thing::disk),
           .data_incarnation = one.synced_as.text(Thing::disk), .started_by = one.started_by.text(Thing::run),
           .invocation = counts_starts_ ? "start-" + std::to_string(one.starts) : "", .has_view_record = watched_.has_value(), .has_early_copy = one.has_early_copy,
-          .watched_with = std::move(watched), .watched_a_row = one.recorded != 0};
+          .components = recorded_components(i), .left_at = one.left_at};
 }
 
 Value Servers::observe(std::size_t i, Name run) {
@@ -234,6 +229,7 @@ Servers::Result Servers::join(std::size_t i, bool restart, bool full_transfer, N
   if (starts) {
     pass_gate(i, full_transfer, gate);
     one.forced = false;
+    if (one.applier == Server::Applier::known_to_lag) one.last_view = 0;
     begin(i, node);
     if (reaches(i) || one.last_view != 0) take_data(i);
   }
@@ -295,12 +291,13 @@ void Servers::heal() {
     const bool there = all_[i].phase == Server::Phase::running || (all_[i].phase == Server::Phase::starting && all_[i].last_view != 0);
     if (has(view_, i) && !there) return;
   }
-  if (view_ == 0 || component() == view_) return;
+  if (view_ == 0 || component() == view_ || all_await_peers()) return;
   for (std::size_t i = 0; i < size_; ++i) {
     if (!has(view_, i)) continue;
     all_[i].phase = Server::Phase::running;
     all_[i].seqno = newest(view_);
   }
+  if (view_ == pair_) restore_pair();
 }
 
 // It starts, and looks for the others.
@@ -375,6 +372,7 @@ void Servers::be_in_view(Members view) {
     one.last_view = view;
     one.has_early_copy = false;
     one.recorded = 0;
+    if (one.applier == Server::Applier::known_to_lag) one.applier = Server::Applier::lags;
     one.companions = {one.node};
     std::size_t next = 0;
     for (std::size_t other = 0; other < size_; ++other) {
@@ -575,11 +573,11 @@ void Servers::write(Key& key) const {
             static_cast<std::uint8_t>(one.in_ddl | one.forced << 1 | one.restored << 2 | one.wanted << 3 | one.interrupted << 4 | one.emptied << 5 | one.drained << 6),
             static_cast<std::uint8_t>(one.last_copy | one.no_room << 1 | one.chosen << 2 | one.may_discard << 3 | one.job.cannot_swap << 4 | one.chosen_to_start << 5 |
                                       one.has_early_copy << 6 | one.disputed << 7),
-            one.recorded, one.verdict, one.rebuilt, one.job.id, one.job.state, one.origin,
+            one.recorded, one.applier, one.left_at, one.verdict, one.rebuilt, one.job.id, one.job.state, one.origin,
             one.starts, one.phase, one.history, one.seqno, one.own_seqno, one.peers, one.last_view, one.config, one.grant, one.emergency,
             one.disk, one.synced_as, one.node, one.started_by, one.boot, one.companions);
   }
-  key.put(view_, births_, served_, given_up_, acknowledged_, wrote_, known_, transfer_, unchecked_, left_out_, emergency_starts_, static_cast<std::uint8_t>((start_is_reported_ && unchecked_ != 0) | split_ << 1 | took_risks_ << 2));
+  key.put(view_, pair_, pair_from_, births_, served_, given_up_, acknowledged_, wrote_, known_, transfer_, unchecked_, left_out_, emergency_starts_, static_cast<std::uint8_t>((start_is_reported_ && unchecked_ != 0) | split_ << 1 | took_risks_ << 2));
 }
 
 std::string Servers::describe(std::size_t i) const {

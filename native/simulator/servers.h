@@ -9,6 +9,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "simulator/key.h"
 #include "simulator/member_state.h"
@@ -47,6 +48,9 @@ struct Server {
   bool has_early_copy = false;                       // of its view: later components may have followed
   bool disputed = false;                             // it has reported rows of its own, which only an operator may give up
   Members recorded = 0;                              // if any: its watcher saw these write the row at which the others' records begin
+  enum class Applier : std::uint8_t { current, lags, known_to_lag };
+  Applier applier = Applier::current;                // whether it has crashed before it had applied its last view
+  std::int8_t left_at = -1;                          // the position at which it left the others, if its watcher has that
   enum class Verdict : std::uint8_t { none, outvoted, tied };
   Verdict verdict = Verdict::none;                   // why Galera has rejected the data
   bool last_copy = false;                            // it may have rows that are nowhere else
@@ -138,6 +142,8 @@ class Servers {
   enum class Transfer : std::uint8_t { instant, rsync, mariabackup };
   void slow_down(Transfer method) { transfer_ = method; }
   void begin_ddl(Members whom);                      // just before the power fails
+  // The last member acknowledges a row and loses power. So do the others, before the `slow` ones have applied it.
+  void lose_power_in_two_steps(Members slow, bool watched);
   void force_primary(std::size_t i);                 // as it is found afterwards: it was Primary alone, and took a row
   void dispute(std::size_t i);
   void restore(std::size_t i, bool with_traces);     // stops all servers first
@@ -206,6 +212,10 @@ class Servers {
   [[nodiscard]] bool any_swapped_data() const;
   void check_origin(std::size_t i);                  // of the data with which the cluster is about to start
   void heal();
+  [[nodiscard]] bool all_await_peers() const;
+  void restore_pair();
+  [[nodiscard]] std::vector<RecordedComponent> recorded_components(std::size_t i) const;
+  [[nodiscard]] std::vector<std::string> certnames(Members those) const;
   void take_data(std::size_t i);
   void begin_transfer(std::size_t i);
   void finish_join(std::size_t i);
@@ -221,6 +231,8 @@ class Servers {
   std::array<Server, kMostMembers> all_;
   std::uint8_t size_;
   Members view_ = 0;                                 // of the last Primary component
+  Members pair_ = 0;                                 // the component between the two steps of a power cut
+  std::int8_t pair_from_ = -1;                       // its first seqno, once a server has applied it
   std::uint8_t births_ = 0;
   std::uint8_t served_ = 0;                          // the origin of the data that clients have seen last
   std::uint8_t given_up_ = 0;                        // histories whose data may be replaced, a bit for each

@@ -33,6 +33,9 @@ class Prelude {
       case Start::reported_rival: report_other_rows(start); break;
       case Start::emergency: start_in_emergency(); break;
       case Start::ran_after_skip: run_again_after_skip(); break;
+      case Start::slow_appliers: servers().lose_power_in_two_steps(kFirstTwo, true); break;
+      case Start::one_slow_applier: servers().lose_power_in_two_steps(Servers::only(1), true); break;
+      case Start::unwatched_slow_appliers: servers().lose_power_in_two_steps(kFirstTwo, false); break;
     }
     return std::move(faults_);
   }
@@ -142,8 +145,8 @@ class Prelude {
 
 std::vector<explore::Fault> reach_start(SmallWorld& world, WorldState& state) {
   const auto start = static_cast<Start>(world.bounds().formed);
-  if (start > Start::ran_after_skip || (start > Start::killed && world.bounds().members != 3)) {
-    return {{"start", "'formed' must be 0 to 5, or with three members 6 to 18"}};
+  if (start > Start::unwatched_slow_appliers || (start > Start::killed && world.bounds().members != 3)) {
+    return {{"start", "'formed' must be 0 to 5, or with three members 6 to 21"}};
   }
   return Prelude(world, state).play();
 }

@@ -238,3 +238,61 @@ tests:
     - { run: [db1, db2, db3], expect: ["or_start_with('db1') !~ /ahead/", "missing()['next'] =~ /galera rebuild 0 db1/"] }
     - { send: { rebuild_requests: { member: db2 } }, refused: is not running }
     - { send: { rebuild_requests: { member: db1 } }, expect: "has_grant('db2')" }
+
+  a rebuild says so if the cluster knows of newer data, and the start that it names works:
+    - *formed
+    - { resources: { db1: { Galera_observe: { data: { <<: *running, seqno: 50 } } } }, run: db1 }
+    - *crashed
+    - resources: { db1: { Galera_observe: { data: { <<: *one, seqno: -1, recovery_error: Page is corrupted } } } }
+    - *all_back
+    - *all_back
+    - send: { rebuild_requests: { member: db1 } }
+      expect:
+        - $grants == 0
+        - '"${drain}" =~ /does not start yet: it waits for newer data.*galera bootstrap 0 db2/'
+    - { send: { accepted_losses: db2 }, expect: "has_grant('db2')" }
+
+  it waits for all if the site says so:
+    - set: { wait_for_all_members: true }
+    - *formed
+    - *crashed
+    - *back
+    - *waits
+
+  S36 it skips no member that its watcher shows as Primary:
+    - *formed
+    - *crashed
+    - send: { watcher_summaries: { primary: [db3], minority: [] } }
+    - *back
+    - { <<: *waits, expect: [$grants == 0, "$nodes['db3'].report"] }
+
+  S36 it waits for a member that was Primary alone, and is silent now:
+    - *formed
+    - *crashed
+    - send: { watcher_summaries: { primary: [], minority: [db3] } }
+    - *back
+    - *waits
+
+  S36 the start that an operator has chosen waits, too, while a watcher shows a Primary member:
+    - *formed
+    - *crashed
+    - send: { watcher_summaries: { primary: [db3], minority: [] } }
+    - *all_back
+    - { <<: *all_back, awaiting: an agent run on db3, expect: $grants == 0 }
+    - { send: { accepted_losses: db2 }, expect: $grants == 0 }
+    - { send: { watcher_summaries: { primary: [], minority: [] } }, expect: "has_grant('db2')" }
+
+  S36 the summary keeps a minority until a watcher shows another Primary member:
+    - *formed
+    - expect: >-
+        [
+          [{ db3 => 1 }, { primary => ['db3'], minority => ['db3'] }],
+          [{ db1 => 2, db2 => 2 }, { primary => ['db1', 'db2'], minority => [] }],
+          [{}, undef],
+        ].all |$case| {
+          $up = { server => 'running', cluster_status => 'Primary', local_state => 'Synced' }
+          $all = $case[0].map |$name, $size| { [$nodes[$name].host, { recent => true, seen => $up + { cluster_size => $size } }] }
+          summarize_watchers(Hash($all)) == $case[1]
+        }
+    - send: { watcher_summaries: { primary: [db3], minority: [db3] } }
+      expect: "summarize_watchers({}) == { primary => [], minority => ['db3'] }"

@@ -20,7 +20,11 @@ RSpec.describe 'The tests of a start without an absent member' do
       'position_of($node.report) == $newest)' => 'true)',
       'reported_conflicts(reported()).empty' => 'true',
       '!$node.report or has_ordinary' => 'true or has_ordinary',
-      'if !$absent.empty and has_last_component(servers() - $absent.keys)' => 'if true',
+      'if !$absent.empty and can_do_without($absent)' => 'if true',
+      '!$wait_for_all_members and' => '',
+      '$name in $seen_members.primary or' => '',
+      'or $name in $seen_members.minority' => '',
+      'or !seen_primary().empty or' => 'or',
       '!$node.report.cannot_start' => '$node'
     },
     'start_texts' => { 'position_of($own) >= 0 and' => '$own and' },

@@ -119,3 +119,35 @@ tests:
           'server' => 'running', 'cluster_status' => 'Primary', 'local_state' => 'Synced', 'work' => { 'emergency' => {
           'start' => { 'id' => 'e', 'number' => 1, 'seqno' => 7, 'present' => [], 'absent' => [] } } } } } })
           .members[0].run =~ /in an emergency/
+
+  a start whose side was stopped beside the running cluster costs only that side a transfer:
+    - *formed
+    - send: { watcher_summaries: { primary: [db1, db2], minority: [] } }
+    - &given_up
+      run: db3
+      resources:
+        db3:
+          Galera_member: unchanged
+          Galera_observe:
+            data: &alone
+              <<: *newer
+              emergency: { start: { id: e, number: 1, seqno: 7, present: [db3], absent: [db1, db2] } }
+              components: [&own { state_uuid: U, from: 8, to: 8, since: 8, members: [db3] }]
+    - expect:
+        - $nodes['db3'].missed.seqno == -1 and $nodes['db1'].missed == undef and $nodes['db2'].missed == undef
+        - $emergency_starts['e'] == 7 and $data.highest['U'] == 7 and primaries() == ['db1', 'db2']
+
+  old reports of the others do not make it give up a start:
+    - *formed
+    - *given_up
+    - expect: $nodes['db3'].missed == undef and $nodes['db1'].missed.seqno == 7
+
+  nor does a member that has joined the start:
+    - *formed
+    - send: { watcher_summaries: { primary: [db1], minority: [db1] } }
+    - run: db3
+      resources:
+        db3:
+          Galera_member: unchanged
+          Galera_observe: { data: { <<: *alone, components: [{ <<: *own, members: [db1, db3] }] } }
+      expect: $nodes['db3'].missed == undef and $nodes['db1'].missed.seqno == 7

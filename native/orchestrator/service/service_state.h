@@ -87,6 +87,7 @@ struct Service::State {
   [[nodiscard]] values::Value consult(const Process& process, const char* function, std::string_view input, const values::Value& value, Instant now) const;
   [[nodiscard]] Told ask_overview(const Process& process, Instant now, std::chrono::milliseconds report_age) const;
   [[nodiscard]] static std::string health_of(const Process& process, const Told& told, const std::string& ages);
+  void pass_on_sightings(Process& process, Instant now);
   [[nodiscard]] bool review(Process& process, Instant now, Reviewed& result);
 
   // events.cc

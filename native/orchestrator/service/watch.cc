@@ -344,12 +344,25 @@ std::string Service::State::health_of(const Process& process, const Told& told, 
   return std::string(health);
 }
 
+// The only way from watchers to the actions of a plan. The plan's function returns undef while its state is up to date.
+void Service::State::pass_on_sightings(Process& process, Instant now) {
+  constexpr const char* kSummarize = "summarize_watchers";
+  if (full || process.engine->ended() || !process.engine->has_function(kSummarize, 1)) return;
+  const auto summary = process.engine->ask(kSummarize, {contacts(process, now, kReportAge)});
+  if (summary && summary->is_undef()) return;
+  const engine::Posted token{"watcher_summaries", summary ? *summary : values::Value()};
+  const Status usable = summary ? process.engine->accepts(token.queue, token.value) : Status(summary.error());
+  if (usable) return step(process, token, now);
+  log(LogLevel::error, process.declaration.title + ": the plan cannot summarize what watchers see: " + usable.error().message);
+}
+
 // True when something is shown that was not shown before.
 bool Service::State::review(Process& process, Instant now, Reviewed& result) {
   const auto all = present_members(process);
   std::string ages;
   for (const auto* conversation : all) ages += Hearing(*conversation, now, kReportAge).letter();
   if (process.view.revision == process.revision && process.view.ages == ages && !process.timeline.behind()) return false;
+  pass_on_sightings(process, now);
   Told told = ask_overview(process, now, kReportAge);
   follow_changes(process, told, ages, now);
   boost::json::value& answer = told.answer;
