@@ -15,7 +15,7 @@ groups:
       - alert: GaleraCheckCritical
         expr: >-
           plan_orchestrator_check{severity="critical",
-          code!~"plan_failed|blocked|cluster_down|member_awaited|flow_control",
+          code!~"plan_failed|blocked|cluster_down|member_awaited|all_silent|flow_control",
           code!~"backup_overdue|rehearsal_failed"}
           unless on (job, instance, cluster) cluster:galera_stopped_or_starting
           unless on (job, instance, cluster, member) plan_orchestrator_member_planned{task="maintenance"} == 1
@@ -144,8 +144,8 @@ groups:
         annotations:
           summary: '{{ $labels.cluster }} is degraded'
           description: >-
-            'puppet galera status {{ $labels.cluster }}' names the members that do not serve. One that receives all data
-            from another needs no help. Otherwise run 'puppet agent -t' on it, and read what it says.
+            'puppet galera status {{ $labels.cluster }}' names the members that do not serve, and the next step for
+            each. One that receives all data from another needs no help.
 
       # The check member_crashes cannot see a machine that keeps rebooting or losing its network.
       - alert: GaleraMemberFlapping

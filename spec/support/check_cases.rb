@@ -49,6 +49,9 @@ module CheckCases
     'blocked' => -> { ALL.each { |number| member(number).stopped(seqno: 42) } },
     'cluster_down' => -> { see(ALL, **DOWN) },
     'member_awaited' => -> { lose_third_member },
+    'all_silent' => lambda {
+      members.await { |now| now['problems'].any? { |problem| problem['code'] == 'all_silent' } }
+    },
     'members_missing' => -> { see(ALL) },
     'arbitrator_detached' => lambda {
       garbd = ScriptedMember.new(@daemon, 'garb4', resource: 'Galera::Arbitrator[a]', plan: 'galera::arbitrator')
