@@ -99,11 +99,11 @@ module Lab
     end
 
     def report(label, results)
-      seconds = results.map(&:seconds)
+      seconds, synced = %i[seconds until_synced].map { |figure| Median.median(results.map(&figure)) }
       rounds = results.map { |one| [one.seconds.round(1), *one.ended_by].join(' by ') }
-      Shell.puts_locked(format('%<label>-44s %<median>6.1f s  (rounds: %<all>s; full transfers: %<transfers>s)',
-                               label: label, median: Median.median(seconds), all: rounds.join(', '),
-                               transfers: results.map(&:transfers).join(', ')))
+      details = "rounds: #{rounds.join(', ')}; full transfers: #{results.map(&:transfers).join(', ')}"
+      Shell.puts_locked(format('%<label>-44s %<seconds>6.1f s, all Synced after %<synced>5.1f s  (%<details>s)',
+                               label: label, seconds: seconds, synced: synced, details: details))
     end
   end
 end

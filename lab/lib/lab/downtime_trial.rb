@@ -11,7 +11,7 @@ module Lab
     VANISHED_SECONDS = 15
     BOOT_GAP_SECONDS = 60
     # `ended_by`: who made the first Primary component after an outage of all members
-    Result = Struct.new(:seconds, :transfers, :ended_by)
+    Result = Struct.new(:seconds, :transfers, :ended_by, :until_synced)
     TRANSFER = 'SST completed on joiner'
     GRANT = 'bootstrapping the cluster with grant'
 
@@ -29,10 +29,11 @@ module Lab
         @since = Shell.now
         send(name)
         wait_until('all to be Synced') { Status.whole?(@machines) }
+        @until_synced = Shell.now - @since
         @since
       end
       check_rows(name)
-      Result.new(seconds, logged(TRANSFER) - transfers, logged(GRANT) > grants ? 'grant' : @ended_by)
+      Result.new(seconds, logged(TRANSFER) - transfers, logged(GRANT) > grants ? 'grant' : @ended_by, @until_synced)
     end
 
     private
