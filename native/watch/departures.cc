@@ -32,6 +32,11 @@ ComponentRecords with_start(ComponentRecords records, const StartPosition& start
   return records;
 }
 
+bool has_lost_quorum(const Answer& answer, const Component& last) {
+  if (answer.cluster_status != "Primary" || !answer.view) return true;
+  return answer.view != last.view && answer.local_state.value_or("").starts_with("Joining");
+}
+
 ComponentRecords with_lost_quorum(ComponentRecords records, std::int64_t last_seqno) {
   if (records.empty() || records.back().left_at) return records;
   records.back().left_at = last_seqno;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "watch/components.h"
+#include "watch/seen.h"
 
 namespace plan::watch {
 
@@ -26,6 +27,9 @@ struct StartPosition {
 
 // A new server process has started, so the one before has left at that position.
 [[nodiscard]] ComponentRecords with_start(ComponentRecords records, const StartPosition& start);
+
+// A server that was frozen may lose its quorum and begin to rejoin between two polls.
+[[nodiscard]] bool has_lost_quorum(const Answer& answer, const Component& last);
 
 // The server runs outside its last component. It may rejoin by an incremental transfer, so a later position is not its own.
 [[nodiscard]] ComponentRecords with_lost_quorum(ComponentRecords records, std::int64_t last_seqno);

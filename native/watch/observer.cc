@@ -169,10 +169,10 @@ void Observer::State::record_history(const Unit& server, const Answer& answer) {
       return start ? with_start(std::move(records), *start) : records;
     }
     if (answer.sql != Sql::ok) return records;
-    if (answer.cluster_status != "Primary" || !answer.view) return with_lost_quorum(std::move(records), recorder.last_seqno());
-    const auto view = view_ahead_of(answer);
-    const auto peers = view ? galera_peers(server.main_pid) : std::nullopt;
-    records.back().unapplied_view = peers ? std::optional(UnappliedView{view->id, *peers}) : std::nullopt;
+    if (has_lost_quorum(answer, records.back().component)) return with_lost_quorum(std::move(records), recorder.last_seqno());
+    const auto ahead = view_ahead_of(answer);
+    auto& unapplied = records.back().unapplied_view;
+    unapplied = ahead ? updated(unapplied, *ahead, galera_peers(server.main_pid)) : std::nullopt;
     return records;
   });
   recorder.observe(answer, server.invocation, [this] { return database.read_component(); });

@@ -69,6 +69,14 @@ std::optional<SavedView> view_ahead_of(const Answer& answer) {
   return view && view->size < answer.cluster_size ? view : std::nullopt;
 }
 
+std::optional<UnappliedView> updated(const std::optional<UnappliedView>& known, const SavedView& ahead,
+                                     std::optional<std::set<std::string>> peers) {
+  const bool is_known = known && known->id == ahead.id;
+  if (!peers) return is_known ? known : std::nullopt;
+  if (is_known) peers->insert(known->peers.begin(), known->peers.end());
+  return UnappliedView{ahead.id, *std::move(peers)};
+}
+
 ViewOnDisk view_on_disk(const ComponentRecords& records) {
   if (records.empty() || records.back().datadir.empty()) return ViewOnDisk::none;
   const ComponentRecord& last = records.back();

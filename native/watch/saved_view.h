@@ -30,6 +30,10 @@ struct SavedView {
 // The view without a member that has left, if the server with this answer has not applied it yet
 [[nodiscard]] std::optional<SavedView> view_ahead_of(const Answer& answer);
 
+// What the record of a running server says now. A peer that has fallen silent may have applied the view, so it stays.
+[[nodiscard]] std::optional<UnappliedView> updated(const std::optional<UnappliedView>& known, const SavedView& ahead,
+                                                   std::optional<std::set<std::string>> peers);
+
 // For a server that does not run yet
 [[nodiscard]] ViewOnDisk view_on_disk(const ComponentRecords& records);
 

@@ -116,6 +116,18 @@ RSpec.describe 'An ordinary failure' do
     end
   end
 
+  it 'promises no start after a rebuild if the damaged member had the newest data' do
+    cluster.member(1).synced(seqno: 50)
+    cluster.see(StagedCluster::ALL, server: 'held', sql: 'none')
+    reports = { 1 => { seqno: -1, recovery_error: 'Page is corrupted' }, 2 => { seqno: 42 }, 3 => { seqno: 42 } }
+    %i[stopped held].product(reports.to_a) do |state, (number, fields)|
+      cluster.member(number).tap(&:exchange).public_send(state, **fields)
+    end
+    answer = cluster.members.preview('rebuild_requests', member: cluster.name(1)).body.to_s
+    expect(answer).to match(/does not start yet: it waits for newer data.*galera bootstrap cluster_1 db2/)
+    expect(answer).not_to include('the cluster starts without')
+  end
+
   it 'S36: gives no grant while a watcher shows a Primary member' do
     StagedCluster::ALL.each { |number| cluster.member(number).stopped(seqno: 42) }
     cluster.members.await { |now| now['waits'].any? { |wait| wait['text'].include?('its watcher shows') } }

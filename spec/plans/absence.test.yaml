@@ -239,7 +239,7 @@ tests:
     - { send: { rebuild_requests: { member: db2 } }, refused: is not running }
     - { send: { rebuild_requests: { member: db1 } }, expect: "has_grant('db2')" }
 
-  a rebuild says so if the cluster knows of newer data, and the start that it names works:
+  the cluster still waits for newer data after a rebuild, and the start that it names works:
     - *formed
     - { resources: { db1: { Galera_observe: { data: { <<: *running, seqno: 50 } } } }, run: db1 }
     - *crashed
@@ -249,7 +249,7 @@ tests:
     - send: { rebuild_requests: { member: db1 } }
       expect:
         - $grants == 0
-        - '"${drain}" =~ /does not start yet: it waits for newer data.*galera bootstrap 0 db2/'
+        - missing()['next'] =~ /galera bootstrap 0 db2/
     - { send: { accepted_losses: db2 }, expect: "has_grant('db2')" }
 
   it waits for all if the site says so:
@@ -264,7 +264,8 @@ tests:
     - *crashed
     - send: { watcher_summaries: { primary: [db3], minority: [] } }
     - *back
-    - { <<: *waits, expect: [$grants == 0, "$nodes['db3'].report"] }
+    - *waits
+    - expect: $nodes['db3'].report
 
   S36 it waits for a member that was Primary alone, and is silent now:
     - *formed
@@ -278,11 +279,11 @@ tests:
     - *crashed
     - send: { watcher_summaries: { primary: [db3], minority: [] } }
     - *all_back
-    - { <<: *all_back, awaiting: an agent run on db3, expect: $grants == 0 }
+    - { run: [db1, db2, db3], awaiting: an agent run on db3, expect: $grants == 0 }
     - { send: { accepted_losses: db2 }, expect: $grants == 0 }
     - { send: { watcher_summaries: { primary: [], minority: [] } }, expect: "has_grant('db2')" }
 
-  S36 the summary keeps a minority until a watcher shows another Primary member:
+  S36 the summary keeps a member that was Primary in a minority while it is silent:
     - *formed
     - expect: >-
         [
@@ -296,3 +297,9 @@ tests:
         }
     - send: { watcher_summaries: { primary: [db3], minority: [db3] } }
       expect: "summarize_watchers({}) == { primary => [], minority => ['db3'] }"
+    - expect: >-
+        [[['db1', 'db2'], ['db3']], [['db1', 'db2', 'db3'], []]].all |$case| {
+          $up  = { server => 'running', cluster_status => 'Primary', local_state => 'Synced', cluster_size => $case[0].size }
+          $all = $case[0].map |$name| { [$nodes[$name].host, { recent => true, seen => $up }] }
+          summarize_watchers(Hash($all)) == { primary => $case[0], minority => $case[1] }
+        }

@@ -161,7 +161,7 @@ TEST_F(Overview, NamesTheResourceThatKeepsAMemberDown) {
   serves_with("db2", R"("failed_resource": "File[/etc/motd]")");
   EXPECT_EQ(health(), "healthy");
   sees("db2", R"({"server": "failed", "sql": "none", "failed_resource": "File[/etc/motd]"})");
-  EXPECT_THAT(advice("problems"), ElementsAre(HasSubstr("failed; its last agent run failed at File[/etc/motd] => run")));
+  EXPECT_THAT(advice("problems"), ElementsAre(HasSubstr("failed; its last agent run failed at File[/etc/motd]; the cluster runs")));
 }
 
 TEST_F(Overview, SaysThatNoopKeepsAMemberDown) {

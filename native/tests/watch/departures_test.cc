@@ -43,6 +43,17 @@ TEST(Departures, OfACutOffServerAreItsLastSeqnoInTheComponent) {
   EXPECT_THAT(departures_in(with_start(with_lost_quorum(left, 25), {"one", 30, true})), ElementsAre(20));
 }
 
+TEST(Departures, IncludeARejoinThatHasBegunBetweenTwoPolls) {
+  const auto has_left = [](std::int64_t view, const char* state) {
+    Answer answer{.sql = Sql::ok, .cluster_status = "Primary", .local_state = state};
+    answer.view = view;
+    return has_lost_quorum(answer, one_component(10).back().component);
+  };
+  EXPECT_TRUE(has_left(5, "Joining: receiving State Transfer"));
+  EXPECT_FALSE(has_left(3, "Joining: receiving State Transfer"));
+  EXPECT_FALSE(has_left(4, "Synced"));
+}
+
 TEST(Departures, AreStoredAndNotAmongTheReportedFieldsOfARecord) {
   const orchestrator::TemporaryDirectory directory;
   auto records = with_start(one_component(10), {"one", 20, true});

@@ -76,6 +76,15 @@ TEST_F(SavedViewTest, S35_KeepsAStartWaitingUntilAnAgentRunPutsItAside) {
   EXPECT_EQ(view_on_disk(records_), ViewOnDisk::none);
 }
 
+TEST(UnappliedView, KeepsItsPeersWhenTheyFailFirst) {
+  using Peers = std::set<std::string>;
+  const UnappliedView known{kId, {"10.0.0.2"}};
+  EXPECT_EQ(updated(known, {kId, 2}, Peers{}), known);
+  EXPECT_EQ(updated(known, {kId, 2}, std::nullopt), known);
+  EXPECT_EQ(updated(known, {"a later one", 1}, Peers{}), (UnappliedView{"a later one", {}}));
+  EXPECT_EQ(updated(std::nullopt, {kId, 2}, std::nullopt), std::nullopt);
+}
+
 TEST_F(SavedViewTest, DelaysNoStartWithoutEvidence) {
   const auto end_the_wait = [this] { std::filesystem::remove(view_); };
   EXPECT_EQ(pauses(end_the_wait), 0);

@@ -61,12 +61,25 @@ RSpec.describe 'The type galera_member' do
     expect(state.held?).to be true
   end
 
+  it 'puts a view aside that the server had not applied, and still takes interrupted DDL for what it is' do
+    { 'grastate.dat' => "uuid: #{PuppetX::Galera::Datadir::NULL_UUID}\nseqno: -1\n", 'galera-ready' => '',
+      'gvwstate.dat' => "view_id: 3 a 5\n" }.each { |name, text| File.write("#{directory}/#{name}", text) }
+    components = instance_double(PuppetX::Galera::Components, unapplied_view?: true)
+    allow(PuppetX::Galera::Components).to receive(:new).and_return(components)
+    allow(unit).to receive(:start) { allow(unit).to receive(:look).and_return(look('active', running: true)) }
+    allow(server).to receive(:status).and_return(synced)
+    apply(resource(:galera_member))
+    expect(File).not_to exist("#{directory}/gvwstate.dat")
+    expect(PuppetX::Galera::DataMarks.new(PuppetX::Galera::Datadir.new(directory)))
+      .to have_attributes(suspect?: false, needs_transfer?: true)
+  end
+
   describe 'with rows that the others never got' do
     let(:uuid) { 'e3c2ec68-e68e-11f1-bda3-a7f5841afcbc' }
     let(:datadir) { PuppetX::Galera::Datadir.new(directory) }
     let(:marks) { PuppetX::Galera::DataMarks.new(datadir) }
     let(:copies) { instance_double(PuppetX::Galera::KeptCopies, make: '/data.diverged-1', check: nil) }
-    let(:components) { instance_double(PuppetX::Galera::Components, forget: true) }
+    let(:components) { instance_double(PuppetX::Galera::Components, forget: true, unapplied_view?: false) }
     let(:starts) { [] }
 
     before do

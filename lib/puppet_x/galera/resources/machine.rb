@@ -45,7 +45,10 @@ module PuppetX
       # The cluster's plan has decided how this member starts, so the unit need not refuse it or wait for a peer.
       def allow_start
         marks.clear_forced
-        datadir.put_view_aside if Components.new.unapplied_view?
+        return unless Components.new.unapplied_view?
+
+        marks.note_interrupted_ddl # without the view, its zero UUID would look like rejected data
+        datadir.put_view_aside
       end
 
       # Before a start: what the server makes of such data shows later, if at all.
