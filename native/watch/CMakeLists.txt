@@ -1,7 +1,7 @@
-plan_apart(log.cc pacing.cc)
-plan_apart(client_probe.cc prober.cc scheduled_events.cc account_meter.cc)
+plan_apart(system/log.cc runs/pacing.cc)
+plan_apart(sql/client_probe.cc sql/prober.cc sql/scheduled_events.cc sql/account_meter.cc)
 plan_apart(writer/stop_notice.cc)
-plan_apart(work_meter.cc duties/availability.cc duties/conditions.cc duties/duties.cc)
+plan_apart(meters/work_meter.cc duties/availability.cc duties/conditions.cc duties/duties.cc)
 plan_apart(writer/elector.cc writer/writer_table.cc writer/election.cc writer/proxies.cc writer/writer_sessions.cc writer/writer_term.cc)
 
 # MariaDB's own client library, unpacked from Debian's package (tools/fetch-libmariadb). It wants the OpenSSL that the rest
@@ -15,14 +15,20 @@ find_library(SYSTEMD systemd REQUIRED)
 find_package(OpenSSL REQUIRED)
 
 plan_layer(watch
-  SOURCES board.cc call.cc card.cc check_log.cc component_recorder.cc components.cc database.cc
-          disk_space.cc gcache_meter.cc health_server.cc log.cc observer.cc pacing.cc puppet_agent.cc replication_meter.cc
-          run_conditions.cc seen.cc server_socket.cc server_state.cc service.cc status_files.cc systemd.cc teller.cc watcher.cc
-          client_probe.cc accounts.cc prober.cc scheduled_events.cc session.cc stall_meter.cc account_meter.cc
-          long_work.cc work_meter.cc work_monitor.cc writer/election.cc writer/elector.cc writer/writer_table.cc
-          writer/binlog_filters.cc writer/client_sockets.cc ip_address.cc writer/lock_plugin.cc writer/proxies.cc writer/writer_sessions.cc writer/writer_term.cc
-          writer/stop_notice.cc keepalive.cc disk_meter.cc fault_history.cc duties/availability.cc duties/conditions.cc duties/duties.cc
-          fence_witness.cc silence_meter.cc vital_signs.cc gcache_file.cc departures.cc saved_view.cc
+  SOURCES system/disk_space.cc system/ip_address.cc system/keepalive.cc system/log.cc system/server_socket.cc
+          system/systemd.cc system/vital_signs.cc
+          member/card.cc member/components.cc member/seen.cc member/server_state.cc member/status_files.cc
+          meters/disk_meter.cc meters/gcache_meter.cc meters/long_work.cc meters/replication_meter.cc
+          meters/silence_meter.cc meters/stall_meter.cc meters/work_meter.cc meters/work_monitor.cc
+          sql/account_meter.cc sql/accounts.cc sql/client_probe.cc sql/database.cc sql/prober.cc sql/scheduled_events.cc
+          sql/session.cc
+          recovery/component_recorder.cc recovery/departures.cc recovery/gcache_file.cc recovery/saved_view.cc
+          duties/availability.cc duties/conditions.cc duties/duties.cc duties/fault_history.cc
+          health/check_log.cc health/fence_witness.cc health/health_server.cc
+          writer/binlog_filters.cc writer/client_sockets.cc writer/election.cc writer/elector.cc writer/lock_plugin.cc
+          writer/proxies.cc writer/stop_notice.cc writer/writer_sessions.cc writer/writer_table.cc writer/writer_term.cc
+          runs/pacing.cc runs/puppet_agent.cc runs/run_conditions.cc
+          board.cc call.cc observer.cc service.cc teller.cc watcher.cc
   DEPENDS protocol transport base
   SYSTEM ${MARIADB_STATIC} ${ZLIB_STATIC} ${SYSTEMD} OpenSSL::SSL OpenSSL::Crypto Threads::Threads dl m plan_boost)
 target_include_directories(plan_watch SYSTEM PRIVATE ${PLAN_DEPS}/libmariadb/include)

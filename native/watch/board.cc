@@ -5,7 +5,7 @@
 #include <fstream>
 #include <iterator>
 
-#include "watch/log.h"
+#include "watch/system/log.h"
 
 namespace plan::watch {
 

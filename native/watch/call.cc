@@ -5,7 +5,7 @@
 #include "protocol/exchange.h"
 #include "protocol/fields.h"
 #include "protocol/path.h"
-#include "watch/departures.h"
+#include "watch/recovery/departures.h"
 
 namespace plan::watch {
 namespace {

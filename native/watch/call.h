@@ -14,7 +14,7 @@
 
 #include "base/result.h"
 #include "values/value.h"
-#include "watch/seen.h"
+#include "watch/member/seen.h"
 
 namespace plan::watch {
 

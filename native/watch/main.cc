@@ -13,12 +13,12 @@
 
 #include "base/openssl.h"
 #include "transport/client.h"
-#include "watch/client_probe.h"
-#include "watch/database.h"
-#include "watch/gcache_file.h"
-#include "watch/log.h"
-#include "watch/saved_view.h"
+#include "watch/recovery/gcache_file.h"
+#include "watch/recovery/saved_view.h"
 #include "watch/service.h"
+#include "watch/sql/client_probe.h"
+#include "watch/sql/database.h"
+#include "watch/system/log.h"
 #include "watch/writer/stop_notice.h"
 
 namespace {

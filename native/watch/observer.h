@@ -8,8 +8,8 @@
 #include <string>
 
 #include "base/result.h"
-#include "watch/card.h"
-#include "watch/seen.h"
+#include "watch/member/card.h"
+#include "watch/member/seen.h"
 
 namespace plan::watch {
 

@@ -16,12 +16,12 @@
 #include <systemd/sd-daemon.h>
 
 #include "watch/board.h"
-#include "watch/check_log.h"
-#include "watch/descriptor.h"
+#include "watch/health/check_log.h"
+#include "watch/health/fence_witness.h"
+#include "watch/health/health_server.h"
+#include "watch/system/descriptor.h"
+#include "watch/system/log.h"
 #include "watch/writer/elector.h"
-#include "watch/fence_witness.h"
-#include "watch/health_server.h"
-#include "watch/log.h"
 #include "watch/writer/stop_notice.h"
 
 namespace plan::watch {

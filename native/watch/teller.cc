@@ -11,7 +11,7 @@
 #include "protocol/exchange.h"
 #include "transport/failover_client.h"
 #include "transport/file_stamp.h"
-#include "watch/log.h"
+#include "watch/system/log.h"
 
 namespace plan::watch {
 namespace {

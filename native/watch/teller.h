@@ -10,8 +10,8 @@
 #include <optional>
 
 #include "watch/call.h"
-#include "watch/card.h"
-#include "watch/seen.h"
+#include "watch/member/card.h"
+#include "watch/member/seen.h"
 
 namespace plan::watch {
 

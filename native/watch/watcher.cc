@@ -9,12 +9,12 @@
 #include <random>
 #include <thread>
 
-#include "watch/alarm.h"
-#include "watch/log.h"
 #include "watch/observer.h"
-#include "watch/pacing.h"
-#include "watch/puppet_agent.h"
-#include "watch/run_conditions.h"
+#include "watch/runs/pacing.h"
+#include "watch/runs/puppet_agent.h"
+#include "watch/runs/run_conditions.h"
+#include "watch/system/alarm.h"
+#include "watch/system/log.h"
 #include "watch/teller.h"
 
 namespace plan::watch {

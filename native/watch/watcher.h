@@ -9,8 +9,8 @@
 #include <optional>
 #include <string>
 
-#include "watch/card.h"
-#include "watch/seen.h"
+#include "watch/member/card.h"
+#include "watch/member/seen.h"
 
 namespace plan::watch {
 

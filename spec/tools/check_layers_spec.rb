@@ -45,6 +45,16 @@ RSpec.describe 'tools/check-layers' do
       .to eq 'native/base/base.cc:2: includes from values, which base does not link with'
   end
 
+  it 'finds a folder of the watcher that includes a later one, or is not listed' do
+    file 'CMakeLists.txt', "foreach(layer base values watch tests)\nendforeach()\n"
+    file 'watch/CMakeLists.txt', "plan_layer(watch SOURCES main.cc DEPENDS base)\n"
+    file 'watch/main.cc', %(#include "watch/sql/session.h"\n)
+    file 'watch/sql/session.h', %(#include "watch/system/log.h"\n#include "watch/service.h"\n)
+    file 'watch/system/log.h', %(#include "watch/sql/session.h"\n)
+    file 'watch/utilities/text.h', %(#include "watch/system/log.h"\n)
+    expect(check).to match [[/session.h:2: against the order/, /log.h:1: /, /text.h:1: /, /3 offences/], false]
+  end
+
   it 'finds a Ruby file that lies loose, and one that requires a higher layer or a neighbour' do
     file '../lib/puppet_x/galera/loose.rb', ''
     file '../lib/puppet_x/galera/system/disk.rb', "require_relative 'command'\nrequire_relative '../backup/error'\n"

@@ -1,5 +1,5 @@
 // The lab scenario dump-with-accounts has real servers.
-#include "watch/account_meter.h"
+#include "watch/sql/account_meter.h"
 
 #include <gtest/gtest.h>
 

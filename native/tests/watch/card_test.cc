@@ -1,4 +1,4 @@
-#include "watch/card.h"
+#include "watch/member/card.h"
 
 #include <random>
 #include <string>

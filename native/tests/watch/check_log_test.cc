@@ -1,4 +1,4 @@
-#include "watch/check_log.h"
+#include "watch/health/check_log.h"
 
 #include <fstream>
 #include <iterator>

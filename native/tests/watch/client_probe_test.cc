@@ -1,5 +1,5 @@
 // tools/test-probe tests the whole probe on a real server.
-#include "watch/client_probe.h"
+#include "watch/sql/client_probe.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "watch/component_recorder.h"
+#include "watch/recovery/component_recorder.h"
 
 #include <filesystem>
 #include <fstream>

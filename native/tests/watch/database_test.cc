@@ -1,4 +1,4 @@
-#include "watch/database.h"
+#include "watch/sql/database.h"
 
 #include <poll.h>
 #include <unistd.h>

@@ -1,4 +1,4 @@
-#include "watch/departures.h"
+#include "watch/recovery/departures.h"
 
 #include <fstream>
 

@@ -1,4 +1,4 @@
-#include "watch/disk_meter.h"
+#include "watch/meters/disk_meter.h"
 
 #include <gtest/gtest.h>
 

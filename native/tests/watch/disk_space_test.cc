@@ -1,4 +1,4 @@
-#include "watch/disk_space.h"
+#include "watch/system/disk_space.h"
 
 #include <gtest/gtest.h>
 

@@ -12,7 +12,7 @@
 #include <sys/un.h>
 
 #include "base/assert.h"
-#include "watch/alarm.h"
+#include "watch/system/alarm.h"
 
 namespace plan::watch {
 namespace {

@@ -10,7 +10,7 @@
 #include <boost/json/object.hpp>
 
 #include "tests/transport/https_server.h"
-#include "watch/card.h"
+#include "watch/member/card.h"
 
 namespace plan::watch {
 

@@ -16,7 +16,7 @@
 
 #include "base/assert.h"
 #include "tests/orchestrator/temporary_directory.h"
-#include "watch/alarm.h"
+#include "watch/system/alarm.h"
 
 namespace plan::watch {
 namespace {

@@ -1,4 +1,4 @@
-#include "watch/fault_history.h"
+#include "watch/duties/fault_history.h"
 
 #include <filesystem>
 

@@ -1,4 +1,4 @@
-#include "watch/fence_witness.h"
+#include "watch/health/fence_witness.h"
 
 #include <unistd.h>
 

@@ -1,4 +1,4 @@
-#include "watch/gcache_file.h"
+#include "watch/recovery/gcache_file.h"
 
 #include <array>
 #include <sstream>

@@ -1,4 +1,4 @@
-#include "watch/gcache_meter.h"
+#include "watch/meters/gcache_meter.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

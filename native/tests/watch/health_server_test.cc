@@ -1,4 +1,4 @@
-#include "watch/health_server.h"
+#include "watch/health/health_server.h"
 
 #include <atomic>
 #include <chrono>
@@ -11,7 +11,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "watch/descriptor.h"
+#include "watch/system/descriptor.h"
 
 namespace plan::watch {
 namespace {

@@ -1,11 +1,11 @@
-#include "watch/keepalive.h"
+#include "watch/system/keepalive.h"
 
 #include <gtest/gtest.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/socket.h>
 
-#include "watch/descriptor.h"
+#include "watch/system/descriptor.h"
 
 namespace plan::watch {
 namespace {

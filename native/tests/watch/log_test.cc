@@ -1,4 +1,4 @@
-#include "watch/log.h"
+#include "watch/system/log.h"
 
 #include <functional>
 

@@ -1,4 +1,4 @@
-#include "watch/long_work.h"
+#include "watch/meters/long_work.h"
 
 #include <sys/stat.h>
 #include <unistd.h>
@@ -8,7 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/orchestrator/temporary_directory.h"
-#include "watch/work_meter.h"
+#include "watch/meters/work_meter.h"
 
 namespace plan::watch {
 namespace {

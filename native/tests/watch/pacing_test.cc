@@ -1,4 +1,4 @@
-#include "watch/pacing.h"
+#include "watch/runs/pacing.h"
 
 #include <gtest/gtest.h>
 

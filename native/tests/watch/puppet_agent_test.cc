@@ -1,4 +1,4 @@
-#include "watch/puppet_agent.h"
+#include "watch/runs/puppet_agent.h"
 
 #include <filesystem>
 #include <fstream>

@@ -1,4 +1,4 @@
-#include "watch/replication_meter.h"
+#include "watch/meters/replication_meter.h"
 
 #include <gtest/gtest.h>
 

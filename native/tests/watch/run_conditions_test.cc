@@ -1,4 +1,4 @@
-#include "watch/run_conditions.h"
+#include "watch/runs/run_conditions.h"
 
 #include <gtest/gtest.h>
 

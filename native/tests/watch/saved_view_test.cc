@@ -1,4 +1,4 @@
-#include "watch/saved_view.h"
+#include "watch/recovery/saved_view.h"
 
 #include <fstream>
 

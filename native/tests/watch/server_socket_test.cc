@@ -1,4 +1,4 @@
-#include "watch/server_socket.h"
+#include "watch/system/server_socket.h"
 
 #include <cstring>
 #include <filesystem>
@@ -11,7 +11,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/orchestrator/temporary_directory.h"
-#include "watch/descriptor.h"
+#include "watch/system/descriptor.h"
 
 namespace plan::watch {
 namespace {

@@ -1,4 +1,4 @@
-#include "watch/server_state.h"
+#include "watch/member/server_state.h"
 
 #include <gtest/gtest.h>
 

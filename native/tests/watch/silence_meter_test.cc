@@ -1,4 +1,4 @@
-#include "watch/silence_meter.h"
+#include "watch/meters/silence_meter.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "watch/stall_meter.h"
+#include "watch/meters/stall_meter.h"
 
 #include <gtest/gtest.h>
 

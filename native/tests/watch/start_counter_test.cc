@@ -1,4 +1,4 @@
-#include "watch/start_counter.h"
+#include "watch/meters/start_counter.h"
 
 #include <gtest/gtest.h>
 

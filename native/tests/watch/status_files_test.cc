@@ -1,4 +1,4 @@
-#include "watch/status_files.h"
+#include "watch/member/status_files.h"
 
 #include <sys/stat.h>
 #include <unistd.h>

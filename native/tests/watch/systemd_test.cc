@@ -1,4 +1,4 @@
-#include "watch/systemd.h"
+#include "watch/system/systemd.h"
 
 #include <poll.h>
 

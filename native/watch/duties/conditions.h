@@ -1,7 +1,7 @@
 // Detects the conditions that the table of duties has rows for.
 #pragma once
 
-#include "watch/seen.h"
+#include "watch/member/seen.h"
 
 namespace plan::watch {
 

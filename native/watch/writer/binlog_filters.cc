@@ -7,7 +7,7 @@
 #include <fstream>
 #include <set>
 
-#include "watch/log.h"
+#include "watch/system/log.h"
 
 namespace plan::watch {
 

@@ -2,8 +2,8 @@
 
 #include <sys/socket.h>
 
-#include "watch/ip_address.h"
-#include "watch/server_socket.h"
+#include "watch/system/ip_address.h"
+#include "watch/system/server_socket.h"
 
 namespace plan::watch {
 

@@ -10,7 +10,7 @@
 #include <set>
 #include <string>
 
-#include "watch/descriptor.h"
+#include "watch/system/descriptor.h"
 
 namespace plan::watch {
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "transport/plain_http.h"
-#include "watch/keepalive.h"
+#include "watch/system/keepalive.h"
 
 namespace plan::watch {
 namespace {

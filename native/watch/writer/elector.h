@@ -14,7 +14,7 @@
 #include <thread>
 
 #include "watch/duties/availability.h"
-#include "watch/log.h"
+#include "watch/system/log.h"
 #include "watch/writer/election.h"
 #include "watch/writer/writer_table.h"
 #include "watch/writer/writer_term.h"

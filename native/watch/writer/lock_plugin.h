@@ -6,8 +6,8 @@
 #include <string>
 #include <utility>
 
-#include "watch/log.h"
-#include "watch/session.h"
+#include "watch/sql/session.h"
+#include "watch/system/log.h"
 
 namespace plan::watch {
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "watch/seen.h"
+#include "watch/member/seen.h"
 
 namespace plan::watch {
 

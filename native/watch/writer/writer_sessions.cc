@@ -4,7 +4,7 @@
 #include <thread>
 #include <utility>
 
-#include "watch/ip_address.h"
+#include "watch/system/ip_address.h"
 
 namespace plan::watch {
 namespace {

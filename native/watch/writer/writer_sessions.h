@@ -13,9 +13,9 @@
 #include <string>
 #include <vector>
 
-#include "watch/log.h"
-#include "watch/seen.h"
-#include "watch/session.h"
+#include "watch/member/seen.h"
+#include "watch/sql/session.h"
+#include "watch/system/log.h"
 #include "watch/writer/client_sockets.h"
 #include "watch/writer/lock_plugin.h"
 

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <utility>
 
-#include "watch/client_probe.h"
-#include "watch/server_socket.h"
+#include "watch/sql/client_probe.h"
+#include "watch/system/server_socket.h"
 #include "watch/writer/binlog_filters.h"
 
 namespace plan::watch {

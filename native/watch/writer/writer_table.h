@@ -9,8 +9,8 @@
 #include <string>
 
 #include "base/result.h"
-#include "watch/seen.h"
-#include "watch/session.h"
+#include "watch/member/seen.h"
+#include "watch/sql/session.h"
 #include "watch/writer/election.h"
 
 namespace plan::watch {

@@ -73,7 +73,9 @@ module Lab
       other.run('mariadb', input: changes.join)
       before = ['Receiving IST:', 'IST received'].map { |text| machine.server_log.scan(text).size }
       machine.run('systemctl', 'start', '--no-block', Settings::MARIADB_UNIT)
-      Shell.wait_until('the IST', seconds: NOTICED_SECONDS) { machine.server_log.scan('Receiving IST:').size > before[0] }
+      Shell.wait_until('the IST', seconds: NOTICED_SECONDS) do
+        machine.server_log.scan('Receiving IST:').size > before[0]
+      end
       signal_database(machine, 'KILL')
       expect machine.server_log.scan('IST received').size == before[1], 'the IST had ended before the crash'
     end

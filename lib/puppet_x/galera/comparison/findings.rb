@@ -12,7 +12,7 @@ module PuppetX
       class Findings
         # The watcher drops a status file of more than 16 KiB.
         MAX_BYTES = 8000
-        # The watcher's request for a comparison (native/watch/fault_history.h)
+        # The watcher's request for a comparison (native/watch/duties/fault_history.h)
         REQUEST = '/var/lib/galera-watch/replication-was-off'
 
         def initialize(directory: Background::StatusFile::DIRECTORY)

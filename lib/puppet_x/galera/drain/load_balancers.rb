@@ -7,7 +7,7 @@ module PuppetX
   module Galera
     module Drain
       # The load balancers that check this member's health port, as galera-watch records them
-      # (native/watch/check_log.h). Without a watcher or health checks there are none.
+      # (native/watch/health/check_log.h). Without a watcher or health checks there are none.
       class LoadBalancers
         FILE = '/run/galera-watch/health-checks.json'
         # Load balancers usually act after two or three equal answers. Several checks may come from one address, so the

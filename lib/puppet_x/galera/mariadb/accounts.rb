@@ -3,7 +3,7 @@
 module PuppetX
   module Galera
     # A dump of the schema `mysql` empties its tables on all members but the one that loads it: Galera replicates their
-    # DROP and CREATE, and not their rows. native/watch/account_meter.cc has the same check.
+    # DROP and CREATE, and not their rows. native/watch/sql/account_meter.cc has the same check.
     module Accounts
       QUERY = "SELECT COUNT(*) FROM mysql.global_priv WHERE User IN ('root', 'mariadb.sys');\n"
       # Aria's first page, which holds no rows

@@ -5,7 +5,7 @@ require_relative '../system/command'
 module PuppetX
   module Galera
     # Whether this member serves an ordinary client over the network. The probe is the watcher's own
-    # (native/watch/client_probe.h), so agent runs, status and health port judge alike.
+    # (native/watch/sql/client_probe.h), so agent runs, status and health port judge alike.
     class ClientProbe
       PROGRAM = '/usr/local/sbin/galera-watch'
       MARKER = '/var/lib/galera-watch/probe-succeeded'

@@ -24,8 +24,9 @@ module PuppetX
              .map { |record| record.merge('to' => [record['to'], up_to].min) }
       end
 
-      # The positions at which the server has left those components (native/watch/departures.h). The watcher learns
-      # the last one only at the next start, so +stopped_at+ is the position of a stopped server with its own data.
+      # The positions at which the server has left those components (native/watch/recovery/departures.h). The
+      # watcher learns the last one only at the next start, so +stopped_at+ is the position of a stopped server with its
+      # own data.
       def departures(state_uuid, up_to: nil, stopped_at: nil)
         found = records_of(state_uuid)
         found.filter_map do |record|
@@ -34,7 +35,7 @@ module PuppetX
         end
       end
 
-      # Whether the server has crashed before it had applied the view in its gvwstate.dat (native/watch/saved_view.h)
+      # Whether the server has crashed before it had applied its saved view (native/watch/recovery/saved_view.h)
       def unapplied_view?
         last = records.last
         valid?(last) && last.key?('unapplied_view')

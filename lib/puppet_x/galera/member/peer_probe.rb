@@ -6,7 +6,7 @@ require_relative '../system/reach'
 module PuppetX
   module Galera
     # Finds the members that this one cannot reach on Galera's port. It lists them for galera-watch, which ends its
-    # back-off when one answers again (native/watch/run_conditions.cc).
+    # back-off when one answers again (native/watch/runs/run_conditions.cc).
     class PeerProbe
       FILE = '/run/galera-member/unreachable'
       PORT = 4567

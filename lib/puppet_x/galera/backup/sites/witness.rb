@@ -9,7 +9,7 @@ module PuppetX
     module Backup
       module Sites
         # A member that has just found no promotion in the repository confirms that to members which cannot read it.
-        # Its watcher answers for it on the health port (native/watch/fence_witness.h).
+        # Its watcher answers for it on the health port (native/watch/health/fence_witness.h).
         class Witness
           DIRECTORY = '/run/galera-member'
           WATCHER_UNIT = '/etc/systemd/system/galera-watch.service'
