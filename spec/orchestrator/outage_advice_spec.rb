@@ -12,6 +12,7 @@ RSpec.describe 'the advice for a cluster that cannot start by itself' do
       cluster.member(number).tap(&:decisions).public_send(state, **reports[number - 1])
     end
     cluster.see(StagedCluster::ALL, server: 'held', sql: 'none')
+    cluster.members.await { |now| now['waits'].none? { |wait| wait['text'].include?('its watcher shows') } }
     cluster.members.overview['waits'].first
   end
 
