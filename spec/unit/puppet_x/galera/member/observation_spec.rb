@@ -53,7 +53,7 @@ RSpec.describe PuppetX::Galera::Observation do
               grant boot_id incarnation data_incarnation last_view companions data_found
               sql_reason zero_seqno components kept_copies drained needs_transfer forced restored release needs_upgrade
               verdict rebuilt busy recovery_error
-              restore view_record fence_unchecked]
+              restore view_record fence_unchecked departures]
     result = observation.to_h
     expect(result.keys).to match_array(keys)
     expect(JSON.parse(JSON.generate(result))).to eq(result)
