@@ -59,7 +59,7 @@ struct MemberState {
   std::string started_by;
   std::string invocation;
   bool has_view_record = false;
-  bool has_early_copy = false;                 // of its view, which proves nothing
+  bool has_early_copy = false;  // of its view, which proves nothing
   std::vector<RecordedComponent> components = {};
   std::int64_t left_at = -1;
 

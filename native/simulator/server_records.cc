@@ -65,7 +65,8 @@ void Servers::restore_pair() {
       one.other_rows = one.other_rows || loses_row;
       continue;
     }
-    if (loses_row && one.applier == Server::Applier::known_to_lag) wrong("Galera restores a view that lacks an acknowledged row");
+    if (loses_row && one.applier == Server::Applier::known_to_lag)
+      wrong("Galera restores a view that lacks an acknowledged row");
     one.applier = Server::Applier::current;
     one.seqno = acknowledged_;
   }

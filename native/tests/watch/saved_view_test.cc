@@ -11,7 +11,8 @@ namespace {
 
 // As Galera 26.4 writes it
 constexpr std::string_view kViewOfTwo =
-    "my_uuid: 5c1d3f0a-ea5b-11f1-8a3e-3b6f0c1d2e4f\n#vwbeg\nview_id: 3 5c1d3f0a-ea5b-11f1-8a3e-3b6f0c1d2e4f 4\nbootstrap: 0\n"
+    "my_uuid: 5c1d3f0a-ea5b-11f1-8a3e-3b6f0c1d2e4f\n#vwbeg\nview_id: 3 5c1d3f0a-ea5b-11f1-8a3e-3b6f0c1d2e4f "
+    "4\nbootstrap: 0\n"
     "member: 5c1d3f0a-ea5b-11f1-8a3e-3b6f0c1d2e4f 0\nmember: 61e2a7b4-ea5b-11f1-9c55-7a1b2c3d4e5f 0\n#vwend\n";
 constexpr const char* kId = "view_id: 3 5c1d3f0a-ea5b-11f1-8a3e-3b6f0c1d2e4f 4";
 
@@ -20,7 +21,8 @@ class SavedViewTest : public testing::Test {
   SavedViewTest() { std::ofstream(view_) << kViewOfTwo; }
 
   void record(std::optional<UnappliedView> unapplied) {
-    records_ = with_change({}, {.component = {"one", 3, 10, {"db1", "db2", "db3"}}, .invocation = "a", .datadir = datadir_});
+    records_ =
+        with_change({}, {.component = {"one", 3, 10, {"db1", "db2", "db3"}}, .invocation = "a", .datadir = datadir_});
     records_.back().unapplied_view = std::move(unapplied);
     ASSERT_TRUE(write_components(components_, records_).ok());
   }

@@ -59,7 +59,8 @@ std::optional<ComponentRecord> read_record(const boost::json::value& json) {
                          .invocation = fields.optional_text("invocation"),
                          .datadir = fields.optional_text("datadir", PATH_MAX),
                          .unapplied_view = read_unapplied_view(fields.find("unapplied_view"))};
-  if (const auto* left = fields.find("left_at"); left != nullptr && left->is_int64()) record.left_at = left->get_int64();
+  if (const auto* left = fields.find("left_at"); left != nullptr && left->is_int64())
+    record.left_at = left->get_int64();
   const auto* members = fields.list("members", kMaxMembers);
   if (members == nullptr || fields.error()) return std::nullopt;
   for (const auto& name : *members) {
@@ -87,7 +88,8 @@ boost::json::object stored_fields(const ComponentRecord& record) {
   if (!record.datadir.empty()) fields["datadir"] = record.datadir;
   if (record.left_at) fields["left_at"] = *record.left_at;
   if (const auto& view = record.unapplied_view) {
-    fields["unapplied_view"] = {{"id", view->id}, {"peers", boost::json::array(view->peers.begin(), view->peers.end())}};
+    fields["unapplied_view"] = {{"id", view->id},
+                                {"peers", boost::json::array(view->peers.begin(), view->peers.end())}};
   }
   return fields;
 }

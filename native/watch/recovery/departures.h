@@ -31,7 +31,8 @@ struct StartPosition {
 // A server that was frozen may lose its quorum and begin to rejoin between two polls.
 [[nodiscard]] bool has_lost_quorum(const Answer& answer, const Component& last);
 
-// The server runs outside its last component. It may rejoin by an incremental transfer, so a later position is not its own.
+// The server runs outside its last component. It may rejoin by an incremental transfer, so a later position is not its
+// own.
 [[nodiscard]] ComponentRecords with_lost_quorum(ComponentRecords records, std::int64_t last_seqno);
 
 // Those with the state UUID of the last record

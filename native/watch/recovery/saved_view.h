@@ -1,6 +1,6 @@
-// Galera saves a new view in gvwstate.dat at once, but the server applies it only after all earlier writes. If all servers
-// of that view crash in between, Galera would restore it without those writes, which a member that has left may have
-// acknowledged. Such a server therefore starts only after another one of its view (invariant S35).
+// Galera saves a new view in gvwstate.dat at once, but the server applies it only after all earlier writes. If all
+// servers of that view crash in between, Galera would restore it without those writes, which a member that has left may
+// have acknowledged. Such a server therefore starts only after another one of its view (invariant S35).
 #pragma once
 
 #include <filesystem>
@@ -37,7 +37,8 @@ struct SavedView {
 // For a server that does not run yet
 [[nodiscard]] ViewOnDisk view_on_disk(const ComponentRecords& records);
 
-// Returns when the server may start. `pause` waits between two attempts, and `listens` tries Galera's port at an address.
+// Returns when the server may start. `pause` waits between two attempts, and `listens` tries Galera's port at an
+// address.
 void await_peer_of_view(const std::string& components_file, const std::function<bool(const std::string&)>& listens,
                         const std::function<void()>& pause);
 
