@@ -62,14 +62,20 @@ RSpec.describe 'the documentation' do
     row = ->(page, label) { page.lines.grep(/\A\| #{Regexp.escape(label)}/).fetch(0).split('|').drop(2).map(&:strip) }
     sentences = readme.tr("\n", ' ')
 
-    ['power cut of all, 100 MB', 'the writer is killed', 'the writer is frozen', 'the writer reboots'].each do |outage|
+    ['the writer is killed', 'the writer is frozen', 'the writer reboots'].each do |outage|
       it "are those of docs/performance.md: #{outage}" do
         expect(row.call(readme, outage)).to eq row.call(performance, outage)
       end
     end
 
+    it 'have the medians of a power cut' do
+      medians = row.call(performance, '100 MB').first(2).map { |cell| cell[/\A\S+ s/] }
+      expect(row.call(readme, 'power cut of all, 100 MB').first(2)).to eq medians
+    end
+
     it 'round the time without writes after a power cut' do
-      range = performance.match(/ranged from ([\d.]+) to ([\d.]+) s/).captures.map { |one| Float(one).round }
+      ends = ['100 MB', '1 GB'].flat_map { |size| row.call(performance, size).first.match(/\((.*) to (.*)\)/).captures }
+      range = ends.map { |one| Float(one).round }.minmax
       expect(sentences).to include("[#{range.join(' to ')} seconds]")
     end
 
