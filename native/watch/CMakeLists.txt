@@ -15,8 +15,8 @@ find_library(SYSTEMD systemd REQUIRED)
 find_package(OpenSSL REQUIRED)
 
 plan_layer(watch
-  SOURCES system/disk_space.cc system/ip_address.cc system/keepalive.cc system/log.cc system/server_socket.cc
-          system/systemd.cc system/vital_signs.cc
+  SOURCES system/disk_space.cc system/ip_address.cc system/keepalive.cc system/log.cc system/port_probe.cc
+          system/server_socket.cc system/systemd.cc system/vital_signs.cc
           member/card.cc member/components.cc member/seen.cc member/server_state.cc member/status_files.cc
           meters/disk_meter.cc meters/gcache_meter.cc meters/long_work.cc meters/replication_meter.cc
           meters/silence_meter.cc meters/stall_meter.cc meters/work_meter.cc meters/work_monitor.cc

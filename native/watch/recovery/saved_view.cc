@@ -2,20 +2,18 @@
 
 #include <algorithm>
 #include <array>
-#include <memory>
 #include <sstream>
 
 #include <fcntl.h>
-#include <netdb.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/socket.h>
-#include <sys/time.h>
 #include <unistd.h>
 
 #include "watch/system/descriptor.h"
 #include "watch/system/ip_address.h"
 #include "watch/system/log.h"
+#include "watch/system/port_probe.h"
 #include "watch/system/server_socket.h"
 
 namespace plan::watch {
@@ -100,16 +98,7 @@ void await_peer_of_view(const std::string& components_file, const std::function<
 }
 
 bool galera_listens(const std::string& address) {
-  addrinfo hints{};
-  hints.ai_socktype = SOCK_STREAM;
-  hints.ai_flags = AI_NUMERICHOST;
-  addrinfo* found = nullptr;
-  if (::getaddrinfo(address.c_str(), std::to_string(kGaleraPort).c_str(), &hints, &found) != 0) return false;
-  const std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> peer(found, &::freeaddrinfo);
-  const Descriptor socket(::socket(peer->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0));
-  const timeval limit{.tv_sec = 1, .tv_usec = 0};  // connect() obeys the limit for sending
-  return socket.valid() && ::setsockopt(socket.get(), SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof limit) == 0 &&
-         ::connect(socket.get(), peer->ai_addr, peer->ai_addrlen) == 0;
+  return probe_port(address, std::to_string(kGaleraPort), std::chrono::seconds(1)) == PortState::open;
 }
 
 }  // namespace plan::watch

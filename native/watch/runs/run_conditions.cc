@@ -1,52 +1,16 @@
 #include "watch/runs/run_conditions.h"
 
-#include <netdb.h>
-#include <netinet/in.h>
-#include <poll.h>
-#include <sys/socket.h>
-
-#include <cerrno>
 #include <chrono>
 #include <fstream>
-#include <memory>
 #include <utility>
 
-#include "watch/system/descriptor.h"
 #include "watch/system/disk_space.h"
+#include "watch/system/port_probe.h"
 
 namespace plan::watch {
 namespace {
 
-constexpr int kConnectTimeoutMs = 500;
-
-// The machine accepts the connection, or refuses it itself. A firewall's refusal is an ICMP message in the error queue.
-bool answers(const addrinfo& peer) {
-  const Descriptor socket(::socket(peer.ai_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
-  if (!socket.valid()) return false;
-  const int on = 1;
-  const bool ipv6 = peer.ai_family == AF_INET6;
-  ::setsockopt(socket.get(), ipv6 ? SOL_IPV6 : SOL_IP, ipv6 ? IPV6_RECVERR : IP_RECVERR, &on, sizeof on);
-  if (::connect(socket.get(), peer.ai_addr, peer.ai_addrlen) != 0 && errno != EINPROGRESS) return false;
-  pollfd connected{socket.get(), POLLOUT, 0};
-  if (::poll(&connected, 1, kConnectTimeoutMs) != 1) return false;
-  int error = 0;
-  socklen_t size = sizeof error;
-  if (::getsockopt(socket.get(), SOL_SOCKET, SO_ERROR, &error, &size) != 0) return false;
-  msghdr icmp{};
-  return error == 0 || (error == ECONNREFUSED && ::recvmsg(socket.get(), &icmp, MSG_ERRQUEUE) < 0);
-}
-
-bool answers(const std::string& host, const std::string& port) {
-  addrinfo hints{};
-  hints.ai_socktype = SOCK_STREAM;
-  addrinfo* found = nullptr;
-  if (::getaddrinfo(host.c_str(), port.c_str(), &hints, &found) != 0) return false;
-  const std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> owner(found, &::freeaddrinfo);
-  for (const addrinfo* peer = found; peer != nullptr; peer = peer->ai_next) {
-    if (answers(*peer)) return true;
-  }
-  return false;
-}
+constexpr std::chrono::milliseconds kConnectTimeout{500};
 
 // The file has the id of the run, the port, and the hosts.
 std::set<std::string> newly_reached(const std::string& path, const std::set<std::string>& known) {
@@ -56,7 +20,7 @@ std::set<std::string> newly_reached(const std::string& path, const std::set<std:
   file >> run >> port;
   std::set<std::string> reached;
   for (std::string host; file >> host;) {
-    if (!known.contains(host) && answers(host, port)) reached.insert(host);
+    if (!known.contains(host) && probe_port(host, port, kConnectTimeout) != PortState::silent) reached.insert(host);
   }
   return reached;
 }
