@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+# @api private
 Puppet::Type.newtype(:galera_rolling_service) do
   @doc = <<~DOC
     @summary Postpones the restarts of a `service` of the catalog, for `galera::rolling_service`.

@@ -3,6 +3,7 @@
 require_relative '../../puppet_x/galera/resources/type_mixins' unless Puppet.run_mode.server?
 require_relative '../../puppet_x/plan/run_id' unless Puppet.run_mode.server?
 
+# @api private
 Puppet::Type.newtype(:galera_rolling_step) do
   @doc = <<~DOC
     @summary Checks or restarts the service of a `galera_rolling_service`.
