@@ -1,8 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../earlier_release'
-require_relative '../example_setup'
-require_relative '../outside_client'
+require_relative 'site_of_last_release'
 
 # Two releases of the module on one Puppet Server.
 module Lab
@@ -71,12 +70,11 @@ module Lab
         expect_databases_untouched { expect_ok run_on([machine]) }
         workload.wait_for_rows(ROWS)
       end
-      note await_status(/\A\S+ healthy/, /following, lag \d+ s$/, /\A(?!.*a rolling \w+ by )/m)
-      planned('backup')
+      expect_site_at_work
     end
 
     def expect_one_member_upgraded
-      versions = cluster.members.map { |one| one.run('/usr/local/sbin/galera-watch', '--version')[/[\d.]+/] }
+      versions = watcher_versions
       expect versions.count(Releases.last) == size - 1, "the members have the releases #{versions}"
     end
 
@@ -119,37 +117,18 @@ module Lab
 
   Scenario.define 'upgrade-through-a-branch',
                   'the production site leaves the last release one node at a time, restarts halfway, and returns' do
-    self.class.spoilt = true
-    site = ExampleSetup.new(self.class.platforms)
-    server.stop_orchestrator
-    server.install_module(EarlierRelease.last)
-    cluster.choose_platforms(site.platforms)
-    site.form(cluster) do
-      site.declare(server.environment)
-      expect_ok [orchestrator_run, *run_on(cluster.members), *run_on(cluster.members)]
-    end
-    ProxyHost.provide(cluster) do |proxies|
-      expect_ok run_on(proxies.map(&:machine))
+    with_site_of_last_release do |site, machines|
       server.environment.branch('upgrade', Release.find)
-      machines = [server.machine, *cluster.members, *proxies.map(&:machine), site.replica]
-      seen = OutsideClient.watch(site, File.join(log_dir, 'clients.jsonl')) do
-        keep_ledger do |ledger|
-          move_in_turn(machines.first(2), 'upgrade', ledger)
-          expect_one_member_upgraded
-          restart_in_turn(site)
-          move_in_turn(machines.drop(2), 'upgrade', ledger)
-          move_in_turn(machines.reverse, 'production', ledger)
-        end
+      without_interruption(site) do |ledger|
+        move_in_turn(machines.first(2), 'upgrade', ledger)
+        expect_one_member_upgraded
+        restart_in_turn(site)
+        move_in_turn(machines.drop(2), 'upgrade', ledger)
+        move_in_turn(machines.reverse, 'production', ledger)
       end
-      complaints = seen.complaints(planned: true).values.flatten
-      expect complaints.empty?, complaints.join('; ')
-      note "#{seen.orders.size} transactions through the proxies, and none was interrupted"
+    ensure
+      use_environment(server.machine, 'production')
+      server.environment.remove('upgrade')
     end
-  ensure
-    use_environment(server.machine, 'production')
-    server.environment.remove('upgrade')
-    cluster.remove([site.replica].select(&:exist?))
-    server.install_module(Release.find)
-    declare
   end
 end

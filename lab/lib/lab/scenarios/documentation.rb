@@ -87,6 +87,8 @@ module Lab
       case where
       when 'puppet' then [server.machine]
       when 'db*' then cluster.members.select(&:running?)
+      when 'proxy*' then ProxyHost::NAMES.map { |name| Machine.new(name) }.select(&:running?)
+      when 'replica' then [Machine.new(where)].select(&:running?)
       else [cluster.member(where)]
       end
     end

@@ -1,0 +1,78 @@
+# frozen_string_literal: true
+
+require_relative '../earlier_release'
+require_relative '../example_setup'
+require_relative '../outside_client'
+
+# A production site that runs the last release, and its upgrade as the manual describes it.
+module Lab
+  # What the upgrades of such a site need.
+  class Scenario
+    private
+
+    # Yields the site, and its machines in the order of an upgrade.
+    def with_site_of_last_release
+      self.class.spoilt = true
+      site = ExampleSetup.new(self.class.platforms)
+      form_with_last_release(site)
+      ProxyHost.provide(cluster) do |proxies|
+        expect_ok run_on(proxies.map(&:machine))
+        yield site, [server.machine, *cluster.members, *proxies.map(&:machine), site.replica]
+      end
+    ensure
+      cluster.remove([site.replica].select(&:exist?))
+      server.reinstall_module(Release.find)
+      declare
+    end
+
+    def form_with_last_release(site)
+      server.stop_orchestrator
+      server.install_module(EarlierRelease.last)
+      cluster.choose_platforms(site.platforms)
+      site.form(cluster) do
+        site.declare(server.environment)
+        expect_ok [orchestrator_run, *run_on(cluster.members), *run_on(cluster.members)]
+      end
+    end
+
+    # Clients write through the proxies while the block runs. Yields the ledger of the direct client.
+    def without_interruption(site, &block)
+      seen = OutsideClient.watch(site, File.join(log_dir, 'clients.jsonl')) { keep_ledger(&block) }
+      complaints = seen.complaints(planned: true).values.flatten
+      expect complaints.empty?, complaints.join('; ')
+      note "#{seen.orders.size} transactions through the proxies, and none was interrupted"
+    end
+
+    def expect_site_at_work
+      note await_status(/\A\S+ healthy/, /following, lag \d+ s$/, /\A(?!.*a rolling \w+ by )/m)
+      planned('backup')
+    end
+
+    def watcher_versions
+      cluster.members.map { |machine| machine.run('/usr/local/sbin/galera-watch', '--version')[/[\d.]+/] }
+    end
+
+    def expect_programs_of(version)
+      versions = [server.machine.run('plan-orchestrator', '--version')[/[\d.]+/], *watcher_versions]
+      expect versions.all?(version), "orchestrator and watchers have the releases #{versions}, and not #{version}"
+    end
+  end
+
+  Scenario.define 'upgrade-by-the-manual',
+                  'the production site leaves the last release as docs/how-to.md says, while clients write' do
+    with_site_of_last_release do |site, machines|
+      expect_programs_of(Releases.last)
+      copy_release(Release.find)
+      without_interruption(site) do |ledger|
+        expect_databases_untouched { follow(how_to, 'Upgrade this module') }
+        ledger.wait_for_rows(Scenario::ROWS)
+        expect_programs_of(Release.find.version)
+        expect_site_at_work
+        changed = run_on(machines).reject { |run| run.code.zero? }
+        expect changed.empty?, "the manual's runs have left work for another one: #{AgentRun.table(changed).join('; ')}"
+      end
+    ensure
+      remove_module
+    end
+  end
+end
