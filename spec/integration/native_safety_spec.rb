@@ -105,9 +105,9 @@ RSpec.describe 'The native library in a Ruby process' do
     end
   RUBY
 
-  # What the script prints, as JSON.
+  # What the script prints, as JSON. A child that hangs may ignore TERM, and would keep the output open.
   def run(script, environment = {})
-    command = ['timeout', '--kill-after=10', '240', RbConfig.ruby, '-e', prelude + script, NativeLibrary.path, @work]
+    command = ['timeout', '--signal=KILL', '240', RbConfig.ruby, '-e', prelude + script, NativeLibrary.path, @work]
     output, errors, status = Open3.capture3(NativeLibrary.environment.merge(environment), *command)
     raise "#{status}\n#{errors}" unless status.success?
 
@@ -190,6 +190,7 @@ RSpec.describe 'The native library in a Ruby process' do
 
     # The thread reads certificates meanwhile, each time as the first one in its process.
     it 'is no matter of the moment' do
+      skip 'a sanitizer does not survive a fork at every moment' if NativeLibrary.sanitizer?
       expect(run(<<~RUBY)).to eq(60)
         firsts = (1..60).map do |turn|
           first = fork do

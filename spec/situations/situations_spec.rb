@@ -17,7 +17,7 @@ RSpec.describe 'the situations of a run' do
     plugins = { true => path('with'), false => path('without') }
     plugins.each { |native, directory| Node.write_plugins(directory, native: native) }
     wanted = self.class.filtered_examples.map { |example| example.metadata[:row] }
-    @launcher = Launcher.new
+    @launcher = Launcher.new unless NativeLibrary.sanitizer?
     Puppet::Test::TestHelper.before_each_test
     @rows = Situations::Rows.new(wanted.each_with_index.map { |row, number| prepare(row, number, plugins) })
     Puppet::Test::TestHelper.after_each_test

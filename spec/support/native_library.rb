@@ -31,6 +31,12 @@ module NativeLibrary
     { 'LD_PRELOAD' => files.join(' '), 'ASAN_OPTIONS' => options }
   end
 
+  # The sanitizers of g++ 12 do not support the fork of a process that has threads. The child can hang on a lock of
+  # AddressSanitizer's allocator, and ThreadSanitizer neither checks it nor delivers its signals.
+  def sanitizer?
+    !environment.empty?
+  end
+
   def thread_sanitizer?
     environment['LD_PRELOAD'].to_s.include?('tsan')
   end
