@@ -316,6 +316,19 @@ TEST_F(Overview, NeitherAStartNorPatienceIsAdvisedWhileAllWaitForASilentMember) 
   EXPECT_THAT(advised, testing::Each(testing::Not(testing::AnyOf(HasSubstr("galera start"), HasSubstr("wait until")))));
 }
 
+// Whether the silent member ran last is in the files of the others, which they report only after their start.
+TEST_F(Overview, SaysThatAMajorityMayStartWithoutASilentMember) {
+  power_goes();
+  for (const char* name : {"db1", "db2"}) sees(name, R"({"server": "starting", "sql": "none"})");
+  is_silent("db3");
+  EXPECT_THAT(advice("problems"), Contains(AllOf(HasSubstr("unless it left before the outage"), HasSubstr("start without it"))));
+  for (const char* name : {"db1", "db2"}) {
+    looks(name, kOne, 100);
+    sees(name, kHeld);
+  }
+  EXPECT_THAT(advice("problems"), Contains(AllOf(HasSubstr("all members wait for db3"), testing::Not(HasSubstr("unless")))));
+}
+
 TEST_F(Overview, AStopDuringAnAgentRunIsNotBlamedOnAPerson) {
   sees("db2", R"({"server": "stopped", "sql": "none", "agent": "running"})");
   EXPECT_THAT(problems(), ElementsAre("db2 is stopped, and its agent is running"));
