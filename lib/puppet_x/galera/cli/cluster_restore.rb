@@ -12,6 +12,7 @@ module PuppetX
       PREVIEW_SECONDS = 600
       CANNOT_SKIP = "A member has a release of this module without --skip: run 'puppet agent -t' on all members"
       UNCHANGED = 'The cluster keeps its data'
+      RESTORED = 'RESTORED: the cluster serves the restored data. New writes can be restored only after the next backup'
 
       # +api+: an Operator. +patience+: seconds to wait; 0 not to wait.
       def initialize(api, cluster, apply:, patience:, out: $stderr)
@@ -90,7 +91,7 @@ module PuppetX
         return unless swapped.any? && Health.settled?(restore.overview)
 
         notes = swapped.values.flat_map { |status| status.dig('result', 'notes').to_a }.uniq
-        notes + swapped.map { |name, status| "#{name} keeps its old data in #{status['kept']}" }
+        notes + swapped.map { |name, status| "#{name} keeps its old data in #{status['kept']}" } + [RESTORED]
       end
 
       # A member that fails after it has prepared the data takes it from the others.

@@ -119,6 +119,11 @@ RSpec.describe PuppetX::Galera::JobCommands do
     expect(requests.last).to match(['restore', include('name' => 'n', 'target' => target)])
   end
 
+  it 'says in the end that the restore is over, and that new writes need a backup' do
+    news previewed, overview(*Array.new(2) { job('restore', 'swapped', kept: '/old') })
+    expect(command(latest: true, yes: true).restore['said'].last).to match(/\ARESTORED: .* after the next backup/)
+  end
+
   it 'fails as soon as one member cannot prepare the data' do
     news previewed, overview(job('restore', 'running'), job('restore', 'failed', error: 'the disk is full'))
     expect { command(yes: true).restore }.to raise_error(Puppet::Error, /db2: the disk is full. The cluster keeps/)
