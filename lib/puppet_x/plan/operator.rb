@@ -20,6 +20,9 @@ module PuppetX
 
       class NoAnswer < Failed; end
 
+      # No rule lets this certificate use the route.
+      class Forbidden < Failed; end
+
       # It is a standby or overloaded, and has accepted nothing.
       class NotNow < Failed; end
 
@@ -234,7 +237,7 @@ module PuppetX
         message, help = [message, help].map { |text| text && Table.printable(text.to_s) }
         return NotTaken.new(message, code, help) if NOT_TAKEN.include?(code)
         return Failed.new("#{@url} is older than this command: run 'puppet agent -t' there") if code == 'not_found'
-        return Failed.new("#{message}; run this as root on the orchestrator's host") if code == 'forbidden'
+        return Forbidden.new("#{message}; run this as root on the orchestrator's host") if code == 'forbidden'
 
         FAILURES.fetch(code, Failed).new(message)
       rescue JSON::ParserError, KeyError, NoMethodError

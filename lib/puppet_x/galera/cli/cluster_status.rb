@@ -31,6 +31,7 @@ module PuppetX
       ARBITRATOR = 'galera::arbitrator'
       WITHOUT_ORCHESTRATOR = "on a member, 'puppet galera status' and 'puppet galera emergency_start' work without " \
                              'the orchestrator'
+      OWN_VIEW = "its own view; to see all members, run this as root on the orchestrator's host"
 
       module_function
 
@@ -43,7 +44,7 @@ module PuppetX
         raise Puppet::Error, e.message
       rescue Plan::Operator::Failed => e
         clusters = written_down(judge).select { |cluster| title.nil? || cluster['cluster'] == title }
-        summary('this node', clusters, e.message)
+        summary('this node', clusters, e.is_a?(Plan::Operator::Forbidden) && clusters.any? ? OWN_VIEW : e.message)
       end
 
       # From overviews that the orchestrator has sent already.

@@ -138,6 +138,13 @@ RSpec.describe PuppetX::Galera::ClusterStatus do
                  JSON.generate('process' => host('db2'), 'engine' => { 'processes' => [root] }))
     end
 
+    it 'calls it no error that a member may not read the overview' do
+      allow(api).to receive(:overviews).and_raise(PuppetX::Plan::Operator::Forbidden, "'db2' may not call it")
+      expect(described_class.of('c1', api)['note']).to eq("'db2' may not call it")
+      write('one', root)
+      expect(described_class.of('c1', api)['note']).to match(/\Aits own view; to see all members, /)
+    end
+
     it 'is told when the orchestrator refuses' do
       write('one', root)
       refusing = instance_double(PuppetX::Plan::Operator)
