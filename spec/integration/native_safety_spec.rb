@@ -161,7 +161,9 @@ RSpec.describe 'The native library in a Ruby process' do
   end
 
   describe 'fork' do
-    it 'leaves the session to the parent; the child may have one of its own' do
+    before(:example, :child_goes_on) { skip 'a sanitizer can hang in the child of a fork' if NativeLibrary.sanitizer? }
+
+    it 'leaves the session to the parent; the child may have one of its own', :child_goes_on do
       child, parent = run(<<~RUBY)
         session = PlanEngine::Session.open(config)
         session.start
@@ -174,8 +176,6 @@ RSpec.describe 'The native library in a Ruby process' do
           GC.start
           whole_session('own')
           writer.puts(JSON.generate(codes))
-          # What the parent's thread held at the fork has no owner here: LeakSanitizer would tell.
-          exit!(true) if ENV['ASAN_OPTIONS']
         end
         raise 'the child failed' unless Process.wait2(pid).last.success?
 
@@ -189,8 +189,7 @@ RSpec.describe 'The native library in a Ruby process' do
     end
 
     # The thread reads certificates meanwhile, each time as the first one in its process.
-    it 'is no matter of the moment' do
-      skip 'a sanitizer does not survive a fork at every moment' if NativeLibrary.sanitizer?
+    it 'is no matter of the moment', :child_goes_on do
       expect(run(<<~RUBY)).to eq(60)
         firsts = (1..60).map do |turn|
           first = fork do
