@@ -3,6 +3,7 @@
 require_relative '../support/plan_helper'
 require_relative '../support/puppet_server'
 require 'puppet/configurer'
+require 'puppet_x/galera/resources/haproxy_config'
 require 'puppet_x/plan/operator'
 
 # Puppet's own settings for the way to its server count for the plan as they do for the agent. The agent's code is real,
@@ -123,6 +124,12 @@ RSpec.describe 'the way from an agent to the orchestrator' do
       Puppet[:ciphers] = 'DEFAULT@SECLEVEL=0'
       expect(tls).to include('security_level' => 0)
     end
+  end
+
+  it 'is named in the warning of a host with HAProxy, when the connection is refused' do
+    expect(Puppet).to receive(:warning).with(/cannot get the members: .*Connection refused/)
+    source = { 'cluster' => 'c', 'orchestrator' => "https://#{nobody}", 'path' => path('haproxy.cfg') }
+    PuppetX::Galera::HaproxyConfig.new(source).fill('')
   end
 
   describe 'by a proxy' do

@@ -20,6 +20,9 @@ module PuppetX
 
       class NoAnswer < Failed; end
 
+      # Only Timeout may raise this: that of Ruby 2.7 replaces the message of every error of its class.
+      class Overdue < NoAnswer; end
+
       # No rule lets this certificate use the route.
       class Forbidden < Failed; end
 
@@ -197,7 +200,7 @@ module PuppetX
       # An input that got no answer may have been taken, so only a `repeatable` request is then sent to another address.
       def call(wait, repeatable: false, attempts: ATTEMPTS, &block)
         limit = (@urls.one? ? SOLE_ANSWER_SECONDS : ANSWER_SECONDS) + wait
-        response = Timeout.timeout(limit, NoAnswer, "#{active_url} did not answer") { block.call(@url) }
+        response = Timeout.timeout(limit, Overdue, "#{active_url} did not answer") { block.call(@url) }
         response.is_a?(Net::HTTPSuccess) ? response : raise(problem(response))
       rescue NoAnswer, NotNow => e
         @url = nil

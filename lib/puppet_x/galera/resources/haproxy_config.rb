@@ -11,6 +11,9 @@ module PuppetX
     #
     # An error in a Deferred function would end the whole agent run, so failures are warnings.
     class HaproxyConfig
+      # Not the operator's own Overdue, after which it would try the next orchestrator.
+      class Overdue < Plan::Operator::Failed; end
+
       PLACE = /^ *# each member\n(.*?)^ *# end\n/m.freeze
       SERVER = /^  server (\S+) \[?([\h.:]+)\]?:\d+$/.freeze
       KNOWN_WRITER = /^ *# known writer: (.*\n)/.freeze
@@ -73,7 +76,7 @@ module PuppetX
       end
 
       def ask_orchestrator(purpose)
-        Timeout.timeout(SECONDS, Plan::Operator::Failed, "the orchestrator did not answer in #{SECONDS} s") do
+        Timeout.timeout(SECONDS, Overdue, "the orchestrator did not answer in #{SECONDS} s") do
           yield Plan::Operator.at(@source['orchestrator'])
         end
       rescue Plan::Operator::Failed, Plan::Operator::UnknownCluster, Puppet::Error, SystemCallError => e
