@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require 'benchmark'
 require 'net/http'
 require 'puppet'
 require_relative '../../lib/puppet_x/galera/comparison/comparison'
@@ -79,6 +80,11 @@ class Recorder
 
   def lock(server, statement)
     server.session("#{statement}; SELECT 1").tap(&:readline)
+  end
+
+  def seconds_to_apply(statements)
+    db1.sql(statements)
+    Benchmark.realtime { db3.sql('SET wsrep_sync_wait = 1; SELECT 1 FROM mysql.db LIMIT 0') }
   end
 
   def write_rows(count = 100)
