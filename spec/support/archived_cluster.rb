@@ -150,7 +150,10 @@ class ArchivedCluster
     FileUtils.mkdir_p('/var/lib/db2')
     FileUtils.chown('mysql', 'mysql', '/var/lib/db2')
     @second = spawn('mariadbd', '--user=mysql', *SECOND, %i[out err] => '/tmp/db2.log')
-    server = PuppetX::Galera::Server.new(command: Struct.new(:options, :main_pid).new(SECOND, @second))
+    command = Struct.new(:options, :main_pid) do
+      define_method(:script) { |name| PuppetX::Galera::Server.new.command.script(name) }
+    end
+    server = PuppetX::Galera::Server.new(command: command.new(SECOND, @second))
     Timeout.timeout(180) { sleep(0.3) until server.status.synced? }
     server
   rescue Timeout::Error
