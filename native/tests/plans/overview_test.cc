@@ -486,6 +486,13 @@ TEST_F(OverviewWithArbitrator, OneThatRunsOutsideTheComponentIsReportedAndRunsIt
   EXPECT_THAT(called(), ElementsAre("garb"));
 }
 
+// An arbitrator has no record of the last component, so one server of two cannot show that the other left before.
+TEST_F(OverviewWithArbitrator, DoesNotSayThatOneServerMayStartWithoutTheOther) {
+  sees("db1", R"({"server": "starting", "sql": "none"})");
+  is_silent("db2");
+  EXPECT_THAT(advice("problems"), Contains(AllOf(HasSubstr("all members wait for db2"), testing::Not(HasSubstr("unless")))));
+}
+
 // Only a decision helps then, and advice to run agents would hide that.
 TEST_F(Overview, MembersThatHaveReportedAndWaitAreNotToRunTheirAgents) {
   for (const char* name : {"db1", "db2", "db3"}) databases[name].synced = false;
