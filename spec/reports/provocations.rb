@@ -79,7 +79,7 @@ module Provocations
     'large_transaction' => lambda {
       # Without a key, an applier scans the table for each row. A trial shows how many rows keep it busy for 30 s.
       seconds_to_apply('USE shop; CREATE TABLE heap (n INT); INSERT heap SELECT * FROM seq_1_to_50000')
-      rows = (100 * 30 / seconds_to_apply('DELETE FROM shop.heap WHERE n > 49900')).ceil
+      rows = (100 * 30 / seconds_to_apply('DELETE FROM shop.heap WHERE n > 49900')).ceil.clamp(..49_900)
       db1.sql("DELETE FROM shop.heap WHERE n > 49900 - #{rows}")
       session = write_rows
       record('large_transaction', [db3, db2, db1]) { |now| now['writes_stalled'] }

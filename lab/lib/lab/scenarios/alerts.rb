@@ -56,7 +56,8 @@ module Lab
     await_end_of_work
     with_closed_transfer_port([member(1), member(2)]) do
       planned('rebuild', 'db3', '--discard', '--yes', '--timeout', '0')
-      await_status(/db3\S+ fails again and again during its state transfer; \d+ failed starts.*\n.*4444/)
+      cause = /\d+ failed starts; on the donor db\d\S*: State transfer to .* failed/
+      await_status(/db3\S+ fails again and again during its state transfer; #{cause}.*\n.*4444/)
       note status_on_terminal
       output = run_on([member(3)]).first.output
       expect output.include?('ports 4444 and 4568'), "the run does not name the port: #{output}"

@@ -48,18 +48,19 @@ module Lab
     end
 
     # `happens`: what happens before a block of the section, by its number from 0 on, and after all of them.
+    # Its key `without` lists the prompts of machines that this site does not have.
     def follow(guide, heading, happens = {})
       note "as documented: #{heading}"
       guide.steps(heading).each_with_index do |step, index|
         happens[index]&.call
-        take(step)
+        take(step, happens.fetch(:without, []))
       end
       happens[:after]&.call
     end
 
-    def take(step)
+    def take(step, without = [])
       if step.kind == 'console'
-        Guide.commands(step.text).each { |command| type(command) }
+        Guide.commands(step.text).each { |command| type(command) unless without.include?(command.where) }
       elsif step.file
         server.machine.write(server.environment.path(step.file), step.text)
       else
@@ -87,8 +88,8 @@ module Lab
       case where
       when 'puppet' then [server.machine]
       when 'db*' then cluster.members.select(&:running?)
-      when 'proxy*' then ProxyHost::NAMES.map { |name| Machine.new(name) }.select(&:running?)
-      when 'replica' then [Machine.new(where)].select(&:running?)
+      when 'proxy*' then ProxyHost::NAMES.map { |name| Machine.new(name) }
+      when 'replica' then [Machine.new(where)]
       else [cluster.member(where)]
       end
     end
@@ -191,7 +192,7 @@ Lab::Scenario.define 'how-to', 'docs/how-to.md to the letter, section by section
     happens = {
       'Add a member' => { 0 => -> { cluster.renew(%w[db4], instead_of: [], installed: true) } },
       'Take a member out' => { after: -> { remove_module_and_machine(member(4)) } },
-      'Upgrade this module' => { 0 => -> { copy_other_release } },
+      'Upgrade this module' => { 0 => -> { copy_other_release }, without: %w[proxy* replica] },
       'Recover after an outage of all members' => { 0 => -> { outage_and_return(ledger, cluster.members) },
                                                     1 => -> { outage_and_return(ledger, [member(1), member(2)]) } },
       'Replace a machine' => { 0 => -> { new_machine(member(3)) } }
