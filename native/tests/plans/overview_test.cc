@@ -488,7 +488,7 @@ TEST_F(OverviewWithArbitrator, OneThatRunsOutsideTheComponentIsReportedAndRunsIt
 
 // An arbitrator has no record of the last component, so one server of two cannot show that the other left before.
 TEST_F(OverviewWithArbitrator, DoesNotSayThatOneServerMayStartWithoutTheOther) {
-  sees("db1", R"({"server": "starting", "sql": "none"})");
+  for (const char* name : {"db1", "garb"}) sees(name, R"({"server": "starting", "sql": "none"})");
   is_silent("db2");
   EXPECT_THAT(advice("problems"), Contains(AllOf(HasSubstr("all members wait for db2"), testing::Not(HasSubstr("unless")))));
 }
