@@ -14,6 +14,7 @@ Dir.mktmpdir do |directory|
   abort 'Puppet does not take this for FIPS mode' unless Puppet::Util::Platform.jruby_fips?
 
   Puppet.initialize_settings(['--confdir', directory, '--vardir', directory, '--certname', 'puppet'])
+  Puppet.settings.preferred_run_mode = :server # in which types do not load their providers
   Puppet::Util::Log.newdestination(:console)
   Puppet::Util::ExecutionStub.set { raise 'this Ruby cannot fork' } # so plans are not checked
   Puppet[:code] = "galera::host { 'member': cluster => 'shop', address => '192.0.2.1' }"
