@@ -159,7 +159,7 @@ Lab::Scenario.define 'forced-side-kept',
     [1, 2].each { |number| member(number).run('systemctl', 'stop', Lab::Settings::MARIADB_UNIT) }
   end
   [1, 2].each { |number| member(number).run('systemctl', 'start', Lab::Settings::MARIADB_UNIT) }
-  wait_for_status('different rows')
+  wait_for_status('has writes that the others have lost')
   2.times { run_until_settled }
   expect_whole
   expect_orders([1, *100..120])
