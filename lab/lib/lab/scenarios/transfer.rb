@@ -104,9 +104,10 @@ module Lab
     # With its disk goes its journal, which may be the one that tells of the birth.
     def come_back_with_new_disk(number)
       note "db#{number} comes back with a new disk"
+      @bootstraps = (@bootstraps || 1) - self.class.bootstraps([member(number)]) # its journal goes with the disk
       cluster.renew(["db#{number}"], installed: true)
       expect_ok run_agent(member(number))
-      expect_whole(restarts: -1..0)
+      expect_whole
     end
 
     def take_full_transfer(machine)
