@@ -35,7 +35,7 @@ module Lab
           Shell.in_parallel(all) { |machine| machine.save(File.join(unfinished, machine.name)) }
           copy_repository(Settings.repository_dir, "#{unfinished}/repository")
         end
-        @server.save_store(File.join(unfinished, 'store'))
+        ToldStatus.new(@cluster).await_watchers_after { @server.save_store(File.join(unfinished, 'store')) }
         wait_until_whole
       end
       File.rename(unfinished, @dir)

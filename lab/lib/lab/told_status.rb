@@ -41,7 +41,18 @@ module Lab
       "`puppet galera status` ends with #{code} where the cluster is #{later['health']}" unless codes.include?(code)
     end
 
+    # The block restarts the orchestrator, which knows nothing of the watchers until each has called again.
+    def await_watchers_after
+      before = watched_members
+      yield
+      Shell.wait_until('the watchers to report again', seconds: MACHINE_SECONDS) { (before - watched_members).empty? }
+    end
+
     private
+
+    def watched_members
+      one_overview.to_h.fetch('members', []).select { |member| member['watched'] }.map { |member| member['certname'] }
+    end
 
     def difference
       metrics = fetch('/metrics') or return
