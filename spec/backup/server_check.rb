@@ -239,7 +239,11 @@ RSpec.describe 'backups of a real server' do
     log = File.open(GaleraServer::LOG).tap(&:read)
     freezer = Thread.new do
       sleep(0.001) until log.read.include?('desyncs itself')
-      Process.kill('STOP', Integer(`pgrep -x mariadb-backup`))
+      copier = Integer(`pgrep -x mariadb-backup`)
+      # run-backup stops and continues the copier at each stage, which would undo a single signal.
+      sleep(0.001) while Process.kill('STOP', copier)
+    rescue Errno::ESRCH
+      nil # the backup has been given up
     end
     expect { run }.to raise_error(backup::Error, /mariadb-backup has made no progress for 2 s/)
     expect_untouched
