@@ -13,20 +13,22 @@ module Lab
       expect lost.empty?, "the site's files are gone: #{lost.join(', ')}"
     end
 
-    def transfers_begun
-      cluster.members.sum { |machine| machine.run('journalctl', '--output=cat').scan('Proceeding with SST').size }
+    # The site's TRUNCATE can fall into the last phase of a copy. The donor then rejects that attempt, as it must.
+    def transfers_not_spoilt_by_ddl
+      journal = cluster.members.map { |machine| machine.run('journalctl', '--output=cat') }.join
+      journal.scan('Proceeding with SST').size - journal.scan(/^run-backup: .* will pause in its next one/).size
     end
 
     # With this mark, a member needs all data.
     def cut_all_for_two_transfers
-      before = transfers_begun
+      before = transfers_not_spoilt_by_ddl
       [3, 2].each do |number|
         member(number).run('sh', '-c', 'echo contained >/var/lib/mysql/galera-needs-transfer && sync -f /var/lib/mysql')
       end
       Machine.cut(cluster.members)
       boot(*cluster.members)
       wait_until_restored
-      count = transfers_begun - before
+      count = transfers_not_spoilt_by_ddl - before
       expect count == 2, "there were #{count} full transfers"
     end
 
