@@ -101,9 +101,14 @@ Lab::Scenario.define 'absent-behind-partition', 'the absent member runs without 
   end
 end
 
+# The others would wait for a member that the orchestrator has seen as Primary alone, so db3 has no network at all.
 Lab::Scenario.define 'absent-with-own-rows', 'the absent member was made Primary by hand: its rows are kept aside' do
   formed_cluster
-  with_forced_quorum { cut(member(3)) }
+  create_orders(1)
+  Lab::Network.unplug('db3')
+  force_quorum_on_db3
+  cut(member(3))
+  Lab::Network.plug('db3')
   survivors.reverse_each(&:shut_down)
   boot(*survivors)
   await_survivors
@@ -123,12 +128,14 @@ Lab::Scenario.define 'absent-after-old-images', 'the two come from images of a t
     boot(*cluster.members)
     expect_back_by_itself(ledger, restarts: 1..1)
     expect_ok run_together
-    cluster.members.each(&:shut_down)
+    ledger.wait_for_rows(Lab::Scenario::ROWS)
+    cut(*cluster.members) # after stops in turn, they would wait for db3 merely because it was Primary alone
     survivors.each do |one|
+      one.drive.mount
       Lab::Shell.run('sh', '-ec', "cd #{one.disk}; rm -rf #{state}; tar --numeric-owner -xf old.tar; rm old.tar")
     end
     boot(*survivors)
-    await_status(/newer data: cluster \S+ once had position.*db3/m)
+    await_status(/newer data: cluster \S+ once had position/)
     boot(member(3))
     await_status(/its disk was reset to an older state/)
     note 'db1 and db2 have not started without the newest rows'

@@ -44,15 +44,20 @@ module Lab
     def with_forced_quorum
       create_orders(1)
       split([member(1), member(2)], [member(3)]) do
-        wait_for_component(member(3), 'non-Primary')
-        wait_for_size(member(1), 2)
-        member(3).set_provider_option('pc.bootstrap', 1)
-        wait_for_component(member(3), 'Primary')
-        add_orders(member(3), [100])
-        add_orders(member(1), 2..7)
+        force_quorum_on_db3
         wait_for_status('both Primary')
         yield
       end
+    end
+
+    # After db3 was cut off. Both sides then take writes.
+    def force_quorum_on_db3
+      wait_for_component(member(3), 'non-Primary')
+      wait_for_size(member(1), 2)
+      member(3).set_provider_option('pc.bootstrap', 1)
+      wait_for_component(member(3), 'Primary')
+      add_orders(member(3), [100])
+      add_orders(member(1), 2..7)
     end
 
     def wait_for_status(text)
