@@ -333,7 +333,7 @@
 - mistake: a minority may start without the absent members
   world: members=3 outages=0 absences=1 rows=0 formed=8 runs=1 surprises=0
   file: plans/cluster/start_rule.plan
-  text: "$present.size * 2 > members().size"
+  text: "$group.size * 2 > members().size"
   instead: "true"
 
 - mistake: a component counts as the last although one of its servers is absent

@@ -8,7 +8,7 @@ RSpec.describe 'The tests of a start without an absent member' do
   root = File.expand_path('../..', __dir__)
   mutants = {
     'start_rule' => {
-      '$present.size * 2 > members().size' => 'true',
+      '$group.size * 2 > members().size' => 'true',
       '$inside.size == $report.companions.size' => 'true',
       "$report.view_record == 'galera'" => 'true',
       '$node.report.companions.sort == $report.companions.sort' => 'true',
@@ -21,7 +21,7 @@ RSpec.describe 'The tests of a start without an absent member' do
       'reported_conflicts(reported()).empty' => 'true',
       '!$node.report or has_ordinary' => 'true or has_ordinary',
       'if !$absent.empty and can_do_without($absent)' => 'if true',
-      '!$wait_for_all_members and' => '',
+      "$wait_for_all_members\n      or" => '',
       '$name in $seen_members.primary or' => '',
       'or $name in $seen_members.minority' => '',
       'or !seen_primary().empty or' => 'or',
