@@ -42,9 +42,10 @@ module Tiers
       program.start_with?('bench/', 'lab/incomplete-outages')
     end
 
-    # A benchmark needs an idle machine, and tools/test-arm64 rebuilds programs that other tests use.
+    # A benchmark needs an idle machine, and so does lab/kill-sweep, which gives a stopped agent one second to end.
+    # tools/test-arm64 rebuilds programs that other tests use.
     def alone?
-      benchmark? || program == 'tools/test-arm64'
+      benchmark? || %w[lab/kill-sweep tools/test-arm64].include?(program)
     end
 
     def boots_machines?
