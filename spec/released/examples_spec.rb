@@ -1,109 +1,94 @@
 # frozen_string_literal: true
 
-require 'set'
+require 'open3'
+require 'shellwords'
 require 'yaml'
 require_relative '../../tools/lib/releases'
-require_relative '../../tools/lib/surface/listing'
-require_relative '../../tools/lib/surface/session'
 require_relative '../support/site_catalog'
+require_relative 'examples'
 
-# What the docs and examples of each release show, as `tools/surface --freeze` recorded it, with the current code.
-RSpec.describe 'the examples of released versions' do
-  root = PlanHelper::MODULE_ROOT
-  planctl = File.join(ENV.fetch('PLAN_PROGRAMS', File.join(root, 'build/release/bin')), 'planctl')
-  surface = Surface::Listing.parse(File.read(File.join(root, 'surface/current.txt')))
-  releases = Dir.glob('surface/*.examples.yaml', base: root).sort.to_h do |file|
-    [File.basename(file, '.examples.yaml'), YAML.safe_load(File.read(File.join(root, file)))]
+# What the docs and examples of the last release show, with the current code. The commands that need a cluster are in
+# spec/tools/documented_commands_spec.rb.
+RSpec.describe "the examples of release #{Releases.last}" do
+  examples = Released::Examples.new(Releases.source(Releases.last))
+
+  before(:all) do
+    @folder = Dir.mktmpdir('released-examples')
+    examples.write(@folder)
+    File.symlink(Releases::PROJECT, File.join(@folder, 'modules/galera'))
   end
 
-  def records(trace)
-    trace.to_s.lines.map { |line| JSON.parse(line) }
+  after(:all) { FileUtils.remove_entry(@folder) }
+
+  # Returns the standard output, the standard error and the status.
+  def planctl(command)
+    programs = ENV.fetch('PLAN_PROGRAMS', File.join(Releases::PROJECT, 'build/release/bin'))
+    Open3.capture3({ 'TZ' => 'UTC' }, "#{programs}/planctl", *Shellwords.split(command).drop(1), chdir: @folder)
   end
 
-  # One manifest for each node definition, in which that one is the default.
-  def for_each_node(manifest)
-    Array.new([manifest.scan(/^node /).size, 1].max) do |chosen|
-      manifest.gsub(/^node .*$/).with_index { |_, index| index == chosen ? 'node default {' : "node other#{index} {" }
+  it 'are of each kind' do
+    expect([examples.sessions, examples.commands, examples.plans, examples.manifests]).to all(satisfy(&:any?))
+  end
+
+  examples.sessions.each do |command, shown|
+    it "gives the result that is shown for: #{command}" do
+      output, errors, status = planctl(command)
+      expect(status.exitstatus).to eq(shown.match?(/^FAILED|dead letter|"error":/) ? 3 : 0), output + errors
+      expect(output.force_encoding('UTF-8')).to eq(shown) if command.start_with?('planctl run ')
     end
   end
 
-  # With what the text around an excerpt takes for granted.
-  def completed(manifest)
-    undefined = manifest.scan(/profile::\w+/).uniq - manifest.scan(/^class (profile::\w+)/).flatten
-    profiles = undefined.map { |name| "class #{name} {}\n" }
-    lacks_member = manifest.include?('galera::synced') && !manifest.include?('galera::member')
-    member = lacks_member ? "class { 'galera::member': cluster => 'cluster_1' }\n" : ''
-    without_hiera = manifest.gsub(%r{lookup\('[\w:]+'\)|\bfile\('/root/[\w.]+'\)}, "'a secret from Hiera, long enough'")
-    [*profiles, member, with_greeter(without_hiera).gsub("'…'", "'#{'0' * 64}'")].join
+  (examples.commands + examples.plans.map { |path| "planctl check #{path} --modulepath modules" }).each do |command|
+    it "succeeds with: #{command}" do
+      output, errors, status = planctl(command)
+      expect(status).to be_success, output + errors
+    end
   end
 
-  # That module is the reader's own, and tools/try-plans provides the fact.
-  def with_greeter(manifest)
-    return manifest unless manifest.include?('greeter::')
+  context 'with its manifests' do
+    include_context "with a site's catalog"
 
-    defines = "define greeter::group {}\ndefine greeter::node($group, $file) {}\n"
-    defines + manifest.gsub(/\$\{facts\['try_plans.*?\}/, '')
-  end
+    def modulepath
+      [SITE_MODULES, File.join(@folder, 'modules'), File.join(Releases::PROJECT, 'lab/modules')]
+    end
 
-  it 'are there for each release' do
-    expect(releases.keys).to eq(Dir.glob('[0-9]*.txt', base: "#{root}/surface").sort.map { |file| file[0..-5] })
-    expect(releases.values.flat_map(&:values)).to all(satisfy(&:any?))
-  end
+    def use_production_hiera
+      folder = File.join(@folder, 'examples/production')
+      File.write("#{folder}/data/secrets.yaml", { 'secrets::backup_key' => 'a secret, long enough' }.to_yaml)
+      site = "#{folder}/data/common.yaml"
+      File.write(site, File.read(site).gsub(/\[(puppet|proxy1)\./, '[member.')) # the node that is compiled
+      Puppet[:hiera_config] = "#{folder}/hiera.yaml"
+    end
 
-  compiled = Set.new # most manifests stay the same from one release to the next
-  releases.reverse_each do |version, examples|
-    modules = examples['files'].select { |path, _| path.start_with?('modules/') }
-    describe version, last_release: version == Releases.last do
-      before(:all) { @session = Surface::Session.new(examples['files'], planctl) }
-      after(:all) { @session.close }
-
-      examples['sessions'].each do |command, recorded|
-        it "does the same for: #{command}" do
-          now = @session.run(command)
-          expect(now['exit']).to eq(recorded['exit']), -> { @session.planctl(command).join("\n") }
-          before = records(recorded['trace'])
-          # A record may have gained fields.
-          expect(records(now['trace']).zip(before).map { |new, old| old ? new.slice(*old.keys) : new }).to eq(before)
-        end
+    # One manifest for each node definition, in which that one is the default.
+    def for_each_node(manifest)
+      Array.new([manifest.scan(/^node /).size, 1].max) do |chosen|
+        manifest.gsub(/^node .*$/).with_index { |_, index| index == chosen ? 'node default {' : "node other#{index} {" }
       end
+    end
 
-      # The listing is that of the current programs, or tools/surface fails.
-      examples['commands'].each do |command|
-        it "knows the command and the options of: #{command}" do
-          words = command.split
-          depth = words.first == 'puppet' || words[1] == 'orchestrator' ? 3 : 2
-          path = words.first(depth).take_while { |word| word.match?(/\A[a-z]/) }
-          expect(surface["command #{path.join(' ')}"]).not_to be_nil
-          unknown = (words.grep(/\A--[a-z]/) - %w[--render-as]).reject do |option|
-            (1..path.size).any? { |size| surface["command #{path.first(size).join(' ')} option #{option}"] }
-          end
-          expect(unknown).to be_empty
-        end
-      end
+    # With what the text around an excerpt takes for granted.
+    def completed(manifest)
+      undefined = manifest.scan(/profile::\w+/).uniq - manifest.scan(/^class (profile::\w+)/).flatten
+      profiles = undefined.map { |name| "class #{name} {}\n" }
+      lacks_member = manifest.include?('galera::synced') && !manifest.include?('galera::member')
+      member = lacks_member ? "class { 'galera::member': cluster => 'cluster_1' }\n" : ''
+      without_hiera = manifest.gsub(%r{lookup\('[\w:]+'\)|\bfile\('/root/[\w.]+'\)}, "'a secret of sufficient length'")
+      [*profiles, member, with_greeter(without_hiera).gsub("'…'", "'#{'0' * 64}'")].join
+    end
 
-      context 'with its manifests' do
-        include_context "with a site's catalog"
+    # That module is the reader's own, and tools/try-plans provides the fact.
+    def with_greeter(manifest)
+      return manifest unless manifest.include?('greeter::')
 
-        def modulepath
-          [SITE_MODULES, File.join(@session.folder, 'modules'), File.join(PlanHelper::MODULE_ROOT, 'lab/modules')]
-        end
+      defines = "define greeter::group {}\ndefine greeter::node($group, $file) {}\n"
+      defines + manifest.gsub(/\$\{facts\['try_plans.*?\}/, '')
+    end
 
-        def use_production_hiera
-          folder = File.join(@session.folder, 'examples/production')
-          File.write("#{folder}/data/secrets.yaml", { 'secrets::backup_key' => 'a secret, long enough' }.to_yaml)
-          site = "#{folder}/data/common.yaml"
-          File.write(site, File.read(site).gsub(/\[(puppet|proxy1)\./, '[member.')) # the node that is compiled
-          Puppet[:hiera_config] = "#{folder}/hiera.yaml"
-        end
-
-        examples['manifests'].each do |place, manifest|
-          next unless compiled.add?([manifest, modules])
-
-          it "compiles #{place}" do
-            use_production_hiera if manifest.include?('galera::site(')
-            for_each_node(completed(manifest)).each { |one| expect { agent_catalog(one) }.not_to raise_error }
-          end
-        end
+    examples.manifests.each do |block|
+      it "compiles #{block.place}" do
+        use_production_hiera if block.text.include?('galera::site(')
+        for_each_node(completed(block.text)).each { |one| expect { agent_catalog(one) }.not_to raise_error }
       end
     end
   end

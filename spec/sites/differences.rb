@@ -3,12 +3,12 @@
 require 'yaml'
 
 module Sites
-  # The differences between releases that are intended.
+  # The intended differences from the last release.
   class Differences
     class Invalid < StandardError; end
 
     FILE = File.expand_path('differences.yaml', __dir__)
-    REQUIRED = %w[release findings reason].freeze
+    REQUIRED = %w[findings reason].freeze
     OPTIONAL = %w[nodes].freeze
 
     def self.load
@@ -17,12 +17,6 @@ module Sites
 
     def initialize(entries)
       @entries = entries.each { |entry| check(entry) }
-    end
-
-    # Those that the releases after +old+ have introduced, up to +new+. That is nil for code that is not released.
-    def between(old, new)
-      wanted = Gem::Requirement.new("> #{old}", *("<= #{new}" if new))
-      Differences.new(@entries.select { |entry| wanted.satisfied_by?(Gem::Version.new(entry['release'])) })
     end
 
     def excuse?(summary, traits)

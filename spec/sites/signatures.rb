@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
+require 'puppet'
 require 'yaml'
-require_relative '../../tools/lib/surface/types'
 
 module Sites
   # What one version of the module offers to a site. Read with Puppet's parser, without loading the module's Ruby.
@@ -51,11 +51,20 @@ module Sites
     end
 
     def resolve(expression)
-      Surface::Types.parse(expanded(expression))
+      type_parser.parse(expanded(expression), Puppet::Pops::Loaders.static_loader)
     end
 
+    # The type as text, with the module's aliases replaced by their definitions.
     def expanded(expression)
-      Surface::Types.text(expression).gsub(/\bGalera(::\w+)+/) { |name| expanded(parse(path('types', name)).type_expr) }
+      return 'Any' unless expression
+
+      type = type_parser.interpret(expression, Puppet::Pops::Loaders.static_loader)
+      type.to_s.gsub(/TypeReference\['([^']*)'\]/, '\1')
+          .gsub(/\bGalera(::\w+)+/) { |name| expanded(parse(path('types', name)).type_expr) }
+    end
+
+    def type_parser
+      Puppet::Pops::Types::TypeParser.singleton
     end
   end
 end

@@ -7,19 +7,15 @@ require_relative 'differences'
 require_relative 'generator'
 
 module Sites
-  # Compiles the sites of some seeds with two versions of the module, and reports what differs.
+  # Compiles the sites of some seeds with the last release and with the working tree, and reports what differs.
   class Survey
     Case = Struct.new(:seed, :node, :finding)
 
     # +refusals+: the errors of the old release.
     attr_reader :unlisted, :refusals
 
-    # +old+ is a release. +new+ is another, or nil for the working tree.
-    def initialize(old, new)
-      @old = old
-      @new = new
-      @folder = File.join(Releases::PROJECT, 'build/sites', "#{old}-to-#{new || 'working-tree'}")
-      @differences = Differences.load.between(old, new)
+    def initialize
+      @differences = Differences.load
       @unlisted = []
       @refusals = []
       @listed = 0
@@ -27,7 +23,7 @@ module Sites
     end
 
     def run(seeds)
-      sources = [@old, @new].map { |version| version ? Releases.source(version) : Releases::PROJECT }
+      sources = [Releases.source(Releases.last), Releases::PROJECT]
       signatures = Signatures.new(sources.first)
       compilers = []
       sources.each { |source| compilers << Compiler.new(source) }
@@ -45,7 +41,7 @@ module Sites
 
     def summary
       roles = @compiled.sort.map { |role, all| "#{role} #{all.count(true)}/#{all.size}" }
-      "#{@old} against #{@new || 'the working tree'}: #{(share * 100).round} % of the nodes compile with #{@old} " \
+      "#{(share * 100).round} % of the nodes compile with #{Releases.last} " \
         "(#{roles.join(', ')}); #{@listed} findings are listed, #{unlisted.size} are not"
     end
 
@@ -73,17 +69,16 @@ module Sites
     end
 
     def environment(seed)
-      File.join(@folder, "seed_#{seed}")
+      File.join(Releases::PROJECT, "build/sites/seed_#{seed}")
     end
 
     def paragraph(summary, first, seeds)
-      settings = ["GALERA_OLD=#{@old}", *("GALERA_NEW=#{@new}" if @new), "GALERA_SEEDS=#{first.seed}"]
       <<~TEXT
         #{summary}
           seeds (#{seeds.size}): #{seeds.first(10).join(', ')}#{', ...' if seeds.size > 10}
           seed #{first.seed}, #{[first.node.name, *first.node.traits].join(', ')}: #{first.finding.detail}
           files: #{environment(first.seed).delete_prefix("#{Releases::PROJECT}/")}
-          repeat: #{settings.join(' ')} bundle exec rspec spec/sites/generated_sites_spec.rb
+          repeat: GALERA_SEEDS=#{first.seed} bundle exec rspec spec/sites/generated_sites_spec.rb
       TEXT
     end
   end

@@ -4,11 +4,6 @@ require 'json'
 require_relative '../../tools/lib/releases'
 
 RSpec.describe Releases do
-  it 'has every release that surface/ has frozen' do
-    frozen = Dir.glob('[0-9]*.txt', base: File.join(Releases::PROJECT, 'surface')).map { |name| name.chomp('.txt') }
-    expect(Releases::COMMITS.keys).to include(*frozen)
-  end
-
   it 'takes the highest version for the last' do
     stub_const('Releases::COMMITS', { '0.10.0' => 'b', '0.9.0' => 'a' })
     expect(described_class.last).to eq('0.10.0')
