@@ -52,7 +52,8 @@ RSpec.describe 'the files of a member that a released version has stored' do
       if File.directory?("#{released}/#{member}/galera-member/grants")
         it 'cannot use its last grant again' do
           expect(state.use_grant(seen.fetch('spent'))).to be(false)
-          expect(state.grant(seen['spent'])).to include('boot_id' => seen['boot_id'], 'at' => be_an(Integer))
+          expect(state.grant(seen['spent']))
+            .to include('grant' => seen['spent'], 'boot_id' => /\A[\h-]{36}\z/, 'at' => be_an(Integer))
         end
       end
 

@@ -149,7 +149,7 @@ class Released : public testing::Test {
   std::vector<FakeGalera::Found> found_;
 };
 
-// A release, and a position of db3
+// A release, and a seqno
 using Case = std::pair<std::string, std::int64_t>;
 
 class ReleasedHealthy : public Released, public testing::WithParamInterface<const char*> {};
@@ -212,14 +212,14 @@ TEST_P(ReleasedExclusion, TakesTheExcludedMemberBack) {
 INSTANTIATE_TEST_SUITE_P(Position, ReleasedExclusion,
                          testing::Values(Case{"b896a25", 21}, Case{"b896a25", 28}, Case{"b896a25", 35}, Case{"e3c8b93", 3}, Case{"e3c8b93", 9}));
 
-// The cluster was started at seqno 157 without db3, which is still a member. db1 and db2 have reached 160.
-class ReleasedStartWithoutOne : public Released {
+// The cluster was started at the case's seqno without db3, which is still a member. db1 and db2 have reached 3 more.
+class ReleasedStartWithoutOne : public Released, public testing::WithParamInterface<Case> {
  protected:
-  void open_with_db3_at(std::int64_t seqno) {
-    open("52f699d9/started-without-one");
-    found_[2].seqno = seqno;
+  void open_with_db3_ahead_by(std::int64_t transactions) {
+    open(GetParam().first + "/started-without-one");
+    found_[2].seqno = GetParam().second + transactions;
     found_[2].running = false;
-    found_[2].other_rows = seqno > 157;
+    found_[2].other_rows = transactions > 0;
     find_all();
   }
   // The state file of db3 is older than the store, so its process starts over.
@@ -235,8 +235,10 @@ class ReleasedStartWithoutOne : public Released {
   [[nodiscard]] bool db3_kept_its_data() const { return galera_.state(2).seqno_at_start == found_[2].seqno; }
 };
 
-TEST_F(ReleasedStartWithoutOne, TheOthersKeepRunningAndKeepItsPlace) {
-  open_with_db3_at(154);
+INSTANTIATE_TEST_SUITE_P(Release, ReleasedStartWithoutOne, testing::Values(Case{"52f699d9", 157}, Case{"dad5dd6d", 154}));
+
+TEST_P(ReleasedStartWithoutOne, TheOthersKeepRunningAndKeepItsPlace) {
+  open_with_db3_ahead_by(-3);
   for (int i = 0; i < 3; ++i) run({0, 1});
   EXPECT_EQ(galera_.component_size(), 2U);
   EXPECT_EQ(galera_.restarts() + galera_.starts(0) + galera_.starts(1), 0U);
@@ -249,22 +251,23 @@ TEST_F(ReleasedStartWithoutOne, TheOthersKeepRunningAndKeepItsPlace) {
   EXPECT_THAT(boost::json::serialize(status.at("problems")), HasSubstr("db3.lab.test"));
 }
 
-TEST_F(ReleasedStartWithoutOne, TheAbsentMemberJoinsByIncrementalTransfer) {
-  open_with_db3_at(154);
+TEST_P(ReleasedStartWithoutOne, TheAbsentMemberJoinsByIncrementalTransfer) {
+  open_with_db3_ahead_by(-3);
   let_db3_return();
   EXPECT_TRUE(db3_kept_its_data());
 }
 
-// Galera would accept seqno 159. Only the stored position of the start shows that db3 has rows of its own.
-TEST_F(ReleasedStartWithoutOne, TheAbsentMemberTakesAFullTransferIfItHasOtherRows) {
-  open_with_db3_at(159);
+// Galera would accept its seqno. Only the stored position of the start shows that db3 has rows of its own.
+TEST_P(ReleasedStartWithoutOne, TheAbsentMemberTakesAFullTransferIfItHasOtherRows) {
+  open_with_db3_ahead_by(2);
   let_db3_return();
   EXPECT_FALSE(db3_kept_its_data());
 }
 
 class ReleasedRunning : public Released, public testing::WithParamInterface<std::string> {};
 
-INSTANTIATE_TEST_SUITE_P(Release, ReleasedRunning, testing::Values("63d3abb", "712d313", "51c0743a", "dbb36783", "52f699d9"));
+INSTANTIATE_TEST_SUITE_P(Release, ReleasedRunning,
+                         testing::Values("63d3abb", "712d313", "51c0743a", "dbb36783", "52f699d9", "dad5dd6d"));
 
 TEST_P(ReleasedRunning, AHealthyClusterRestartsNoServer) {
   open(GetParam() + "/healthy");
@@ -312,7 +315,8 @@ class ReleasedKeys : public Released, public testing::WithParamInterface<Secret>
 
 INSTANTIATE_TEST_SUITE_P(Release, ReleasedKeys,
                          testing::Values(Secret{"51c0743a", "2ade6b7489c01f71d236672cf6698c6e80147e350dff6885a846008d776d595b"},
-                                         Secret{"52f699d9", "c7de0707d109fe7fe1de8b117f631a109b09c8cd46bb38492e11429eef97e9d5"}));
+                                         Secret{"52f699d9", "c7de0707d109fe7fe1de8b117f631a109b09c8cd46bb38492e11429eef97e9d5"},
+                                         Secret{"dad5dd6d", "6d85258036739d9f23c02a7624b8a58cd79ad1b46e514e09f47e39b1778414c8"}));
 
 TEST_P(ReleasedKeys, AClusterKeepsItsOwnKeys) {
   open(GetParam().first + "/healthy");
@@ -329,7 +333,7 @@ TEST_P(ReleasedKeys, AClusterKeepsItsOwnKeys) {
 
 class ReleasedPause : public Released, public testing::WithParamInterface<std::string> {};
 
-INSTANTIATE_TEST_SUITE_P(Release, ReleasedPause, testing::Values("712d313", "51c0743a", "dbb36783", "52f699d9"));
+INSTANTIATE_TEST_SUITE_P(Release, ReleasedPause, testing::Values("712d313", "51c0743a", "dbb36783", "52f699d9", "dad5dd6d"));
 
 TEST_P(ReleasedPause, LastsUntilTheOperatorResumes) {
   open(GetParam() + "/paused");
