@@ -7,6 +7,8 @@ info:
     certname. docs/orchestrator-api.md lists who may use which route, and which routes the plain listener on the loopback
     address and the control socket serve. Other methods get 405 with Allow, other paths 404, invalid HTTP 400, and clients
     beyond the limits 503 with Retry-After.
+    Operations with the tag internal, and their schemas, may change with any release. So may the names and values of the
+    module's plans, wherever a request or a response has them.
   license:
     name: Apache-2.0
     url: https://www.apache.org/licenses/LICENSE-2.0
@@ -18,10 +20,13 @@ servers:
     description: status only
 security:
   - certificate: []
+tags:
+  - {name: internal, description: only for the module's own programs}
 paths:
   /plan/v1/processes/{certname}/{resource}/exchange:
     post:
       operationId: exchange
+      tags: [internal]
       summary: Exchange messages between a member's process and a cluster
       description: >-
         A long poll: it returns once the sent messages are stored and either a message is ready or wait_ms has elapsed.
@@ -52,6 +57,7 @@ paths:
   /plan/v1/processes/{certname}/{resource}/watch:
     post:
       operationId: watch
+      tags: [internal]
       summary: Report the state of a member's server, and learn whether its agent should run
       description: >-
         A watcher's report appears in the status, but never decides which member may bootstrap. The call returns when the
@@ -209,6 +215,7 @@ paths:
       - {$ref: '#/components/parameters/Title'}
     post:
       operationId: replica
+      tags: [internal]
       summary: A replica reports its status; its admission takes the place of a rule
       requestBody:
         required: true
@@ -962,7 +969,7 @@ components:
           required: [epoch, state, members, dead_letters, inputs]
           properties:
             epoch: {type: integer}
-            state: {type: object, description: "variables, queues and states of the plan's processes"}
+            state: {type: object, description: "variables, queues and states of the plan's processes; internal for the module's plans"}
             members: {type: array, items: {$ref: '#/components/schemas/Member'}}
             dead_letters: {type: array, items: {$ref: '#/components/schemas/DeadLetter'}}
             inputs:
@@ -992,7 +999,7 @@ components:
         plan: {type: string, description: the plan named in its last exchange since the daemon was started}
         bundle: {type: string}
         last_exchange_ms: {type: integer, description: milliseconds since 1970}
-        published: {type: object, description: values by name; only from members}
+        published: {type: object, description: values by name; only from members; internal for the module's plans}
     Members:
       type: object
       additionalProperties: false

@@ -7,6 +7,8 @@
 # `reverted`: a change that it has taken back, with a digest of each setting.
 # `duties`: those that its watcher finds it unfit for. `writer`: it is the writer, and needs a restart or a reboot.
 # `upgrades`: its next restart upgrades MariaDB. `segment`: its `gmcast.segment`. Fields that do not apply are left out.
+#
+# @api private
 type Galera::Announcement = Struct[{
   read_only       => Optional[Boolean],
   weightless      => Optional[Boolean],

@@ -1,4 +1,6 @@
 # @summary An operator's decision about a cluster: who decided, about which member, and what all members had reported
+#
+# @api private
 type Galera::Decision = Struct[{
   decision => Enum['exclude', 'forget', 'bootstrap'],
   member   => String[1],

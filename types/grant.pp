@@ -2,6 +2,8 @@
 #
 # `nonce`: the agent run for which it is, or will be, armed. `silent`: addresses that must not answer, in addition to
 # those of the members. `new_history`: the cluster starts with a new state UUID.
+#
+# @api private
 type Galera::Grant = Struct[{
   grant                 => String[1],
   boot_id               => String[1],

@@ -2,6 +2,8 @@
 #
 # `members` run it. `options` is JSON for the job; plans do not read it. `swap`: all members of a restore have prepared
 # the data and stopped, and may now replace their own.
+#
+# @api private
 type Galera::Job = Struct[{
   id             => String[1],
   members        => Array[String[1]],

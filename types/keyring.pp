@@ -4,6 +4,8 @@
 # `current` one. During a change they also trust the `next` or the `previous` one. `origin` identifies the keyring for
 # its whole life, `revision` counts its changes, and `version` is the `key_version` for which it was last changed.
 # `open_rsync`: a server may still run as an earlier release started it, and has no password for a joiner's rsync.
+#
+# @api private
 type Galera::Keyring = Struct[{
   origin   => String[1],
   revision => Integer[1],

@@ -19,6 +19,8 @@
 # `sst_default`: the method of state transfers for the members that leave it to the cluster.
 # `local_writes`: whether members take writes to tables that do not replicate.
 # `without_accounts`: the members that should not be donors, whatever their fault; members of 0.5.0 know this name.
+#
+# @api private
 type Galera::Outlook = Struct[{
   primaries              => Array[String[1]],
   Optional[welcome]      => Hash[String[1], String],

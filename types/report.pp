@@ -24,6 +24,8 @@
 # `accounts_lost`, `local_writes`: see `galera_observe`. `avoided_donors`: the `without_accounts` of its outlook.
 # `order`: the id of the `Galera::Order` that it has done.
 # `unreachable`: the members, by certname, that it could not reach lately, while its server waits to merge with them.
+#
+# @api private
 type Galera::Report = Struct[{
   round                      => Optional[Integer],
   boot_id                    => String[1],

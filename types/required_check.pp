@@ -1,4 +1,6 @@
 # @summary The code of a check that no site can accept, because the status would be false without it
+#
+# @api private
 type Galera::Required_check = Enum[
   'accounts_lost', 'all_silent', 'blocked', 'cluster_down', 'declaration_refused', 'flow_control', 'health_unknown',
   'maintenance', 'member_awaited', 'member_busy', 'member_down', 'member_needs_agent', 'member_silent', 'member_starting',

@@ -2,6 +2,8 @@
 #
 # `seqno`: the position of that start; -1 if unknown. `invocation`: the systemd invocation of the member's server
 # before it, if known. A server that kept running during the start may have written rows after it.
+#
+# @api private
 type Galera::Shared = Struct[{
   seqno      => Integer[-1],
   invocation => Optional[String],

@@ -12,6 +12,8 @@ Puppet::Type.newtype(:db_snapshot_leftover) do
 
     @example
       db_snapshot_leftover { 'data directory': }
+
+    @api private
   DOC
 
   newparam(:name, namevar: true) do

@@ -35,6 +35,8 @@ Puppet::Type.newtype(:galera_bootstrap) do
         nonce   => 'c0ffee',
         boot_id => '6ccbd2e1-52e0-4556-997b-db403b6cfe72',
       }
+
+    @api private
   DOC
 
   # Whether a plan may have acted with it here, when nothing else is known any more. +parameters+: those of the plan.

@@ -21,6 +21,8 @@ Puppet::Type.newtype(:galera_certificate) do
 
     @example
       galera_certificate { 'member': }
+
+    @api private
   DOC
 
   # What no purge may remove (PuppetX::Plan::Needs).

@@ -16,6 +16,8 @@ Puppet::Type.newtype(:galera_client_certificate) do
         key         => '/etc/ssl/private/db.key',
         names       => ['db.example.com'],
       }
+
+    @api private
   DOC
 
   newparam(:name, namevar: true) do

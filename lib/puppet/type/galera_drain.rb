@@ -20,6 +20,8 @@ Puppet::Type.newtype(:galera_drain) do
         ensure  => drained,
         members => 3,
       }
+
+    @api private
   DOC
 
   newparam(:name, namevar: true) do

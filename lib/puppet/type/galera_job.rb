@@ -17,6 +17,8 @@ Puppet::Type.newtype(:galera_job) do
         member  => 'db1.example.com',
         members => ['db1.example.com'],
       }
+
+    @api private
   DOC
 
   newparam(:name, namevar: true) do

@@ -36,6 +36,8 @@ Puppet::Type.newtype(:galera_member) do
       galera_member { 'join cluster_1':
         watch => 90,
       }
+
+    @api private
   DOC
 
   # Whether a plan may have acted with it here, when nothing else is known any more. +parameters+: those of the plan.

@@ -94,6 +94,8 @@ Puppet::Type.newtype(:galera_observe) do
       galera_observe { 'before the vote':
         hold => true,
       }
+
+    @api private
   DOC
 
   newparam(:name, namevar: true) do

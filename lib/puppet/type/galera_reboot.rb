@@ -16,6 +16,8 @@ Puppet::Type.newtype(:galera_reboot) do
         run     => $done.run,
         members => 3,
       }
+
+    @api private
   DOC
 
   newparam(:name, namevar: true) do

@@ -12,6 +12,8 @@ Puppet::Type.newtype(:galera_refusal) do
       galera_refusal { 'override_options':
         reasons => ['binlog_format = STATEMENT is not used: the members of a cluster need ROW'],
       }
+
+    @api private
   DOC
 
   newparam(:name, namevar: true) do

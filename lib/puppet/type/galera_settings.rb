@@ -29,6 +29,8 @@ Puppet::Type.newtype(:galera_settings) do
         changed     => ['mysqld/max_connections'],
         apply       => true,
       }
+
+    @api private
   DOC
 
   newparam(:name, namevar: true) do

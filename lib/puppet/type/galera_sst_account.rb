@@ -25,6 +25,8 @@ Puppet::Type.newtype(:galera_sst_account) do
       galera_sst_account { 'galera_sst_0_1':
         certificates => [file('/var/lib/puppet/ssl/certs/db1.pem')],
       }
+
+    @api private
   DOC
 
   newparam(:name, namevar: true) do

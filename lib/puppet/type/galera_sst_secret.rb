@@ -24,6 +24,8 @@ Puppet::Type.newtype(:galera_sst_secret) do
       galera_sst_secret { 'sst':
         path => '/etc/mysql/mariadb.conf.d/80-galera-sst.cnf',
       }
+
+    @api private
   DOC
 
   # What no purge may remove (PuppetX::Plan::Needs).

@@ -15,6 +15,8 @@ Puppet::Type.newtype(:galera_stop) do
       galera_stop { 'server':
         members => 3,
       }
+
+    @api private
   DOC
 
   newparam(:name, namevar: true) do

@@ -14,6 +14,8 @@ Puppet::Type.newtype(:galera_swap) do
       galera_swap { 'data':
         id => 'after-the-accident',
       }
+
+    @api private
   DOC
 
   newparam(:name, namevar: true) do

@@ -12,6 +12,8 @@ Puppet::Type.newtype(:galera_upgrade) do
 
     @example
       galera_upgrade { 'tables': }
+
+    @api private
   DOC
 
   newparam(:name, namevar: true) do

@@ -16,6 +16,8 @@ Puppet::Type.newtype(:galera_upgrade_check) do
         package => 'mariadb-server',
         version => 'latest',
       }
+
+    @api private
   DOC
 
   newparam(:name, namevar: true) do

@@ -12,6 +12,8 @@ Puppet::Type.newtype(:plan_orchestrator_alerts) do
 
     @example
       plan_orchestrator_alerts { '/run/plan-orchestrator/control.sock': }
+
+    @api private
   DOC
 
   newparam(:name, namevar: true) do
