@@ -153,7 +153,7 @@ RSpec.describe 'how a run with a plan process ends' do
       FileUtils.mkdir_p(File.dirname(library))
       File.write(library, 'not a library')
       run = apply(manifest)
-      expect(run.messages(:err)).to match([/is not a shared library/])
+      expect(run.messages(:err)).to match([/cannot be loaded: .*file too short/])
       expect(run.exit_code).to eq(4)
     end
   end

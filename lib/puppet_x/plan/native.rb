@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 require 'rbconfig'
-require_relative 'shared_object'
 
 module PuppetX
   module Plan
@@ -19,13 +18,13 @@ module PuppetX
 
       module_function
 
-      # Loads the library once; raises Missing. What could harm this process is refused before it is in it.
+      # Loads the library once; raises Missing.
       def load
         return if defined?(::PlanEngine::Session)
 
         path = File.join(DIRECTORY, flavour, FILE)
-        problem = obstacle(path)
-        raise Missing, complaint(problem) if problem
+        raise Missing, complaint('is missing') unless File.file?(path)
+        raise Missing, complaint('is truncated', 'Install the module again on the Puppet Server') if truncated?(path)
 
         require path
       rescue LoadError, SystemCallError => e
@@ -47,14 +46,11 @@ module PuppetX
         Dir.glob(File.join(DIRECTORY, '*', FILE)).map { |path| File.basename(File.dirname(path)) }.sort
       end
 
-      def obstacle(path)
-        return 'is missing' unless File.file?(path)
-
-        library = SharedObject.new(path)
-        return 'is not a shared library' unless library.platform
-        return 'is for another processor' unless library.platform == SharedObject.new('/proc/self/exe').platform
-
-        'is truncated' unless library.whole?
+      # The dynamic linker maps a truncated library, and SIGBUS then ends the whole agent run without a report. The
+      # header of a 64-bit ELF file gives the place of the section headers, which are its last part.
+      def truncated?(path)
+        magic, offset, entry_size, entries = File.binread(path, 64).to_s.ljust(64, "\0").unpack('a5 @40 Q @58 S S')
+        magic == "\x7FELF\x02" && File.size(path) < offset + (entry_size * entries)
       end
 
       # The file system that the file is on, when nothing on it may be executed, as on /var of a hardened host. The
@@ -74,7 +70,7 @@ module PuppetX
         "the native library for this node, #{flavour}/#{FILE}, #{problem}; #{DIRECTORY} #{there}. #{way_out} " \
           "(#{RbConfig.ruby} #{RUBY_VERSION})"
       end
-      private_class_method :obstacle, :noexec, :complaint
+      private_class_method :truncated?, :noexec, :complaint
     end
   end
 end

@@ -84,20 +84,16 @@ RSpec.describe PuppetX::Plan::Native do
     end
 
     it 'refuses what is no library' do
-      expect_refused(loading(''), /is not a shared library;/)
-      expect_refused(loading("version https://example.com\n" * 9), /is not a shared library;/)
-      expect_refused(loading(whole[0, 60]), /is not a shared library;/)
+      expect_refused(loading(''), /cannot be loaded: .*file too short/)
+      expect_refused(loading("version https://example.com\n" * 9), /cannot be loaded: .*invalid ELF header/)
     end
 
-    it 'refuses one for another processor, word size or byte order' do
-      expect_refused(loading(whole.dup.tap { |bytes| bytes.setbyte(18, 243) }), /is for another processor;/)
-      expect_refused(loading(whole.dup.tap { |bytes| bytes.setbyte(4, 3 - bytes.getbyte(4)) }), /another processor;/)
-      expect_refused(loading(whole.dup.tap { |bytes| bytes.setbyte(5, 3 - bytes.getbyte(5)) }), /another processor;/)
+    it 'refuses one for another processor' do
+      expect_refused(loading(whole.dup.tap { |bytes| bytes.setbyte(18, 243) }), /cannot be loaded: .*for this platform/)
     end
 
     it 'refuses one of which only a part arrived, wherever it ends' do
-      size = PuppetX::Plan::SharedObject.new(NativeLibrary.path).size
-      [100, size / 9, size / 2, size * 8 / 9, size - 1].each do |length|
+      [whole.size / 2, whole.size / 9, whole.size - 1, 100, 60].each do |length|
         expect_refused(loading(whole[0, length]), /is truncated;/)
       end
     end
