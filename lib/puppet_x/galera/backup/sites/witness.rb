@@ -2,7 +2,7 @@
 
 require 'digest'
 require 'fileutils'
-require 'socket'
+require 'net/http'
 require 'timeout'
 require_relative '../../system/durable'
 
@@ -19,7 +19,6 @@ module PuppetX
           DIRECTORY = '/run/galera-member'
           WATCHER_UNIT = '/etc/systemd/system/galera-watch.service'
           SECONDS = 2
-          MAX_BYTES = 1024
 
           # +id_file+ keeps the repository's id for the times when this member cannot read it.
           def initialize(repository, id_file, directory: DIRECTORY, unit: WATCHER_UNIT)
@@ -77,12 +76,11 @@ module PuppetX
           # Watchers before 0.7.0 answer 200 for any path.
           def confirms?(host, port, id)
             Timeout.timeout(SECONDS) do
-              Socket.tcp(host, port) do |socket|
-                socket.write("GET /fence/#{question(id)} HTTP/1.0\r\n\r\n")
-                socket.read(MAX_BYTES).to_s.include?("\r\nGalera-State: fence-open\r\n")
-              end
+              no_proxy = nil # by default, Net::HTTP would use the environment's http_proxy
+              answer = Net::HTTP.start(host, port, no_proxy) { |http| http.head("/fence/#{question(id)}") }
+              answer['Galera-State'] == 'fence-open'
             end
-          rescue SystemCallError, SocketError, Timeout::Error => e
+          rescue SystemCallError, SocketError, IOError, Timeout::Error, Net::HTTPBadResponse, ArgumentError => e
             Puppet.debug("#{host} does not confirm that the fence is open: #{e.message}")
             false
           end

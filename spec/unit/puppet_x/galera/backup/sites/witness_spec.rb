@@ -18,13 +18,13 @@ RSpec.describe PuppetX::Galera::Backup::Sites::Witness do
 
   after { FileUtils.remove_entry(directory) }
 
-  def confirmed_by_fake_watcher?(header)
+  def confirmed_by_fake_watcher?(header, status: 'HTTP/1.1 200 OK')
     TCPServer.open('127.0.0.1', 0) do |server|
       File.write("#{directory}/unit", "ExecStart=galera-watch --health-port #{server.addr[1]}\n")
       Thread.new do
         peer = server.accept
         @request = peer.gets("\r\n\r\n")
-        (peer << "HTTP/1.1 200 OK\r\n#{header}\r\n").close
+        (peer << "#{status}\r\n#{header}\r\n").close
       end
       witness(id: nil).any?(%w[127.0.0.2 127.0.0.1])
     end
@@ -43,6 +43,21 @@ RSpec.describe PuppetX::Galera::Backup::Sites::Witness do
     expect(witness.any?(%w[127.0.0.1])).to be false
     expect(confirmed_by_fake_watcher?('')).to be false
     expect(confirmed_by_fake_watcher?("Galera-State: fence-open\r\n")).to be true
+  end
+
+  it 'gets no confirmation from a service that does not speak HTTP' do
+    witness.record { nil }
+    expect(confirmed_by_fake_watcher?("Galera-State: fence-open\r\n", status: 'SSH-2.0')).to be false
+    expect(confirmed_by_fake_watcher?("Galera-State: fence\ropen\r\n")).to be false
+  end
+
+  it 'gives up on a port that stays silent' do
+    stub_const("#{described_class}::SECONDS", 0.1)
+    witness.record { nil }
+    TCPServer.open('127.0.0.1', 0) do |server|
+      File.write("#{directory}/unit", "ExecStart=galera-watch --health-port #{server.addr[1]}\n")
+      expect(Timeout.timeout(20) { witness.any?(%w[127.0.0.1]) }).to be false
+    end
   end
 
   it 'asks about the cluster and the repository that it has last read' do
