@@ -85,6 +85,6 @@ Puppet::Type.type(:galera_client_certificate).provide(:mariadb) do
   def overrides?(option)
     return option.value != resource[:path] if %w[ssl_cert ssl_key].include?(option.name)
 
-    option.stem == 'ssl' && (option.off? || %w[0 off false].include?(option.value&.downcase))
+    option.stem == 'ssl' && option.turned_off?
   end
 end

@@ -5,6 +5,7 @@ module PuppetX
     # One option of MariaDB, as an argument (`--Loose-skip-log-bin=1`) or a line of an option file spells it.
     class Option
       PREFIXES = /\A(?:(?:loose|skip|disable|enable|maximum)_)+/.freeze
+      OFF = /\A(off|false|0)\z/i.freeze
 
       # In lower case, with underscores, and with all its prefixes.
       attr_reader :spelling
@@ -43,6 +44,11 @@ module PuppetX
       # Whether a prefix switches it off.
       def off?
         name.start_with?('skip_', 'disable_')
+      end
+
+      # For a Boolean option or a plugin: whether a prefix or the value switches it off.
+      def turned_off?
+        off? || OFF.match?(value.to_s)
       end
     end
   end

@@ -48,7 +48,7 @@ module PuppetX
 
         def declined?
           last = @server.options.map { |text| Option.new(text) }.reverse.find { |option| option.stem == NAME }
-          !last.nil? && (last.off? || last.value.to_s.match?(/\A(off|false|0)\z/i))
+          !last.nil? && last.turned_off?
         end
 
         def writes_through?

@@ -29,7 +29,7 @@ module PuppetX
           return unless @changed.include?('unix_socket')
 
           last = yield.map { |text| Option.new(text) }.reverse.find { |one| one.stem == 'unix_socket' }
-          return unless last && (last.off? || last.value.to_s.match?(/\A(off|0)\z/i))
+          return unless last&.turned_off?
 
           'without the plugin unix_socket, root could not log in: give root a password, and put it under [client] in ' \
             '/root/.my.cnf'

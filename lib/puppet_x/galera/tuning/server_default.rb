@@ -42,7 +42,7 @@ module PuppetX
       def own_read_wait?
         options = (@server.options - ["--loose-#{@name}=#{@value}"]).map { |text| Option.new(text) }
         old = options.reverse.find { |one| Option.new(one.stem).sets?('wsrep_causal_reads', 'wsrep_ca') }
-        return true if old && (old.off? || old.value.to_s.match?(/\A(0|off|false)\z/i))
+        return true if old&.turned_off?
 
         options.any? { |one| one.sets?(@name, @shortest) }
       end

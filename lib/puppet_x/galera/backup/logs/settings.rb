@@ -13,7 +13,6 @@ module PuppetX
           HEADER = "# This file is managed by Puppet (galera::backup with binlogs => true).\n[galera]\n"
           # Debian sets it for binary logs that are off.
           PACKAGED = '--expire_logs_days=10'
-          OFF = /\A(off|false|0)\z/i.freeze
 
           # +options+: all that the server reads, as arguments. +current+: the file's content, which is among them.
           # +planned+: the names and values in override_options, which the plan may not have written yet.
@@ -30,11 +29,12 @@ module PuppetX
 
           # The user's settings with which nothing can be archived, each with its reason.
           def conflicts
-            off = %w[log_bin log_slave_updates wsrep_gtid_mode].select { |name| @given[name]&.match?(OFF) }
+            off = %w[log_bin log_slave_updates wsrep_gtid_mode].select { |name| @given[name]&.match?(Option::OFF) }
             filters = %w[binlog_do_db binlog_ignore_db] & @given.keys
+            encrypted = !@given.fetch('encrypt_binlog', 'OFF').match?(Option::OFF)
             domain = @given['gtid_domain_id']
             [*off.map { |name| "#{name} is off" }, *filters.map { |name| "#{name} leaves transactions out" },
-             ('encrypt_binlog makes the logs unreadable' unless @given.fetch('encrypt_binlog', 'OFF').match?(OFF)),
+             ('encrypt_binlog makes the logs unreadable' if encrypted),
              ('gtid_domain_id must differ from 0 and wsrep_gtid_domain_id' if
                domain && ['0', @given['wsrep_gtid_domain_id']].include?(domain))].compact
           end

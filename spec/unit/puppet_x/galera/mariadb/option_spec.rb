@@ -16,6 +16,13 @@ RSpec.describe PuppetX::Galera::Option do
     end
   end
 
+  { '--skip-ssl' => true, '--loose-disable-ssl' => true, '--ssl=OFF' => true, '--ssl=False' => true, '--ssl=0' => true,
+    '--ssl' => false, '--ssl=ON' => false, '--ssl=10' => false }.each do |text, off|
+    it "takes #{text} as turned #{off ? 'off' : 'on'}" do
+      expect(described_class.new(text).turned_off?).to be(off)
+    end
+  end
+
   it 'lets a server find a setting that has the prefix loose' do
     require 'puppet_x/galera/mariadb/server'
     command = instance_double(PuppetX::Galera::ServerCommand, options: %w[--datadir=/old --loose-datadir=/new])
