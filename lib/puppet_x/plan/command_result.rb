@@ -11,7 +11,7 @@ module PuppetX
       # Returns nil if the command has not run to its end. +parameters+: those of the request, as rich data.
       def self.of(exec, parameters)
         output = exec.output or return
-        exit_code = output.exitstatus if output.respond_to?(:exitstatus)
+        exit_code = output.exitstatus
         return { 'exit_code' => exit_code, 'output' => nil, 'truncated' => false } if sensitive?(parameters)
 
         text = String.new(output.b[0, MAX_OUTPUT_BYTES + CHARACTER_BYTES], encoding: 'UTF-8').scrub

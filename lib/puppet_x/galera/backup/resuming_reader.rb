@@ -41,7 +41,7 @@ module PuppetX
 
         def attempt(output)
           Open3.popen3(*@command, "--offset=#{@offset}") do |names, data, log, waiter|
-            errors = Thread.new { log.read.scrub }
+            errors = Thread.new { log.read.force_encoding(Encoding::UTF_8).scrub }
             names.puts(@path)
             names.close
             copied = IO.copy_stream(data, output)

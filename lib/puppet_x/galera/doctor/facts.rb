@@ -21,7 +21,7 @@ module PuppetX
         QUERY = "SET sql_select_limit = 1000000; SHOW GLOBAL VARIABLES; SHOW GLOBAL STATUS;\n"
 
         def self.of(server)
-          values = pairs(server.execute(QUERY).scrub.lines(chomp: true), "\t")
+          values = pairs(server.execute(QUERY).lines(chomp: true), "\t")
           provider = pairs(values['wsrep_provider_options'].to_s.split('; '), ' = ')
           values.slice(*VARIABLES, *STATUS).merge(provider.slice(*PROVIDER), host)
         end

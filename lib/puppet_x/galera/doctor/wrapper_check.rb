@@ -20,7 +20,8 @@ module PuppetX
 
         # +folder+: of the wrappers; nil if the unit does not start the server by the module's script.
         def initialize(pid, folder)
-          @path = File.read("/proc/#{pid}/environ").scrub[/(?:\A|\0)PATH=([^\0]*)/, 1].to_s.split(':')
+          environment = File.read("/proc/#{pid}/environ", encoding: Encoding::UTF_8).scrub
+          @path = environment[/(?:\A|\0)PATH=([^\0]*)/, 1].to_s.split(':')
           @folder = folder
         end
 

@@ -243,7 +243,7 @@ module PuppetX
 
       # The later ones only say that InnoDB is missing.
       def first_errors(result)
-        errors = result.timed_out ? [] : result.err.scrub('?').scan(/\[ERROR\] (.+)/).flatten.uniq.first(2)
+        errors = result.timed_out ? [] : result.err.scan(/\[ERROR\] (.+)/).flatten.uniq.first(2)
         errors = result.complaint.lines(chomp: true).last(3) if errors.empty?
         ClientWords.without_values(errors.join('; '))[0, 400]
       end

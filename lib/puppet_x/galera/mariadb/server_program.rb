@@ -26,7 +26,7 @@ module PuppetX
 
       # The one that the package's own unit file starts, whatever a drop-in says; nil where it names none.
       def of_unit(file)
-        lines = File.readlines(file).map(&:scrub).grep_v(/\A\s*[#;]/)
+        lines = File.readlines(file, encoding: Encoding::UTF_8).map(&:scrub).grep_v(/\A\s*[#;]/)
         words = lines.flat_map { |line| line.split(/[\s"'=]+/) }.map { |word| word.sub(PREFIXES, '') }
         words.grep(CALLED).find { |word| Command.program?(word) }
       rescue SystemCallError

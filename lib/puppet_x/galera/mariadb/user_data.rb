@@ -94,7 +94,9 @@ module PuppetX
       end
 
       def made_by_release
-        @made_by_release ||= Dir.glob(SYSTEM_SCRIPTS).flat_map { |file| File.read(file).scrub.scan(CREATED).flatten }
+        @made_by_release ||= Dir.glob(SYSTEM_SCRIPTS).flat_map do |file|
+          File.read(file, encoding: Encoding::UTF_8).scrub.scan(CREATED).flatten
+        end
       end
 
       def in_schema(name)

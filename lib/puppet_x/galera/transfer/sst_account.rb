@@ -109,7 +109,7 @@ module PuppetX
 
       # [name, secret], or nothing.
       def entry
-        File.read(@path).scrub('?').match(LINE).to_a.drop(1)
+        File.read(@path, encoding: Encoding::UTF_8).scrub('?').match(LINE).to_a.drop(1)
       rescue Errno::ENOENT
         []
       end
