@@ -5,7 +5,6 @@ require_relative 'sql'
 module Lab
   # A failure of the module's own parts on these members, whose database servers keep serving.
   class ModuleFault
-    HERE = 'SET wsrep_on = OFF, sql_log_bin = 0;'
     RESTART = 'systemctl reset-failed galera-watch; systemctl restart galera-watch'
     ROOT_PASSWORD = "ALTER USER root@localhost IDENTIFIED BY '#{Sql::ROOT_PASSWORD}'"
     ROOT_BY_SOCKET = "ALTER USER root@localhost IDENTIFIED VIA mysql_native_password USING 'invalid' OR unix_socket"
@@ -14,11 +13,11 @@ module Lab
       dead_watchers: [[nil, 'systemctl stop galera-watch'], [nil, RESTART]],
       hung_watchers: [[nil, 'systemctl kill --signal=STOP galera-watch'],
                       [nil, 'systemctl kill --signal=CONT galera-watch']],
-      root_password: [["#{HERE} #{ROOT_PASSWORD}", RESTART], ["#{HERE} #{ROOT_BY_SOCKET}", RESTART]],
-      refused_login: [["#{HERE} #{ROOT_PASSWORD}; DROP USER IF EXISTS galera_watch@localhost", RESTART],
-                      ["#{HERE} #{ROOT_BY_SOCKET}", RESTART]],
-      locked_probe: [["#{HERE} ALTER USER galera_probe ACCOUNT LOCK"],
-                     ["#{HERE} ALTER USER galera_probe ACCOUNT UNLOCK"]],
+      root_password: [["#{Sql::LOCAL}; #{ROOT_PASSWORD}", RESTART], ["#{Sql::LOCAL}; #{ROOT_BY_SOCKET}", RESTART]],
+      refused_login: [["#{Sql::LOCAL}; #{ROOT_PASSWORD}; DROP USER IF EXISTS galera_watch@localhost", RESTART],
+                      ["#{Sql::LOCAL}; #{ROOT_BY_SOCKET}", RESTART]],
+      locked_probe: [["#{Sql::LOCAL}; ALTER USER galera_probe ACCOUNT LOCK"],
+                     ["#{Sql::LOCAL}; ALTER USER galera_probe ACCOUNT UNLOCK"]],
       dropped_table: [['DROP TABLE IF EXISTS mysql.galera_writer'], []]
     }.freeze
 

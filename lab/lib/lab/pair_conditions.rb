@@ -1,13 +1,14 @@
 # frozen_string_literal: true
 
 require_relative 'broken_share'
+require_relative 'sql'
 
 module Lab
   # Standing conditions, under which a production cluster still serves. Each public method is one: it sets it up, yields
   # for the event, and removes it, unless the status should advise that. They run in a PairCourse.
   module PairConditions
     def other_rows
-      sql(subject, "#{ModuleFault::HERE} DELETE FROM app.transactions WHERE id = #{@workload.history.promised.first}")
+      sql(subject, "#{Sql::LOCAL}; DELETE FROM app.transactions WHERE id = #{@workload.history.promised.first}")
       raise Error, 'the comparison has found no difference' unless operator.galera('compare').status == 2
 
       yield

@@ -12,6 +12,8 @@ module Lab
     # What root has in scenarios in which it needs a password.
     ROOT_PASSWORD = 'Passw#ord'
     DENIED = 1045
+    # The session's later writes stay on this member. The module's wsrep_mode refuses them if they are logged.
+    LOCAL = 'SET wsrep_on = OFF, sql_log_bin = 0'
 
     # `seconds`: how long an answer may take.
     def initialize(machine, seconds: SECONDS)

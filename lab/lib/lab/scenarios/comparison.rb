@@ -35,7 +35,7 @@ Lab::Scenario.define 'compare', 'under the workload no difference, then a row th
     note said
     expect said.match?(/all members have the same rows in \d+ tables/), said
 
-    as_root(member(2), 'SET wsrep_on = OFF, sql_log_bin = 0; UPDATE app.prices SET price = 1.0000002 WHERE id = 1')
+    as_root(member(2), "#{Lab::Sql::LOCAL}; UPDATE app.prices SET price = 1.0000002 WHERE id = 1")
     workload.wait_for_rows(Lab::Scenario::ROWS)
     found = planned('compare', exit_code: 2).lines.grep(/has other|missing|kept changing/)
     note found.join

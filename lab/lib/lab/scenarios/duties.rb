@@ -41,7 +41,7 @@ module Lab
     with_proxies do
       start_proxies
       make_writer member(1)
-      as_root(member(2), 'SET wsrep_on = OFF, sql_log_bin = 0; DELETE FROM shop.orders')
+      as_root(member(2), "#{Sql::LOCAL}; DELETE FROM shop.orders")
       planned('compare', exit_code: 2)
       await_donors(member(3), member(1))
       readers = Array.new(6) { member_behind(proxies.first, '--port=3307') }.uniq

@@ -30,7 +30,7 @@ module Lab
     end
 
     def write_rows_only_on(machine, engine = 'InnoDB')
-      gate_sql(machine, "#{GATE_TABLE} ENGINE = #{engine}; SET wsrep_on = OFF, sql_log_bin = 0; #{THOUSAND_ROWS}")
+      gate_sql(machine, "#{GATE_TABLE} ENGINE = #{engine}; #{Sql::LOCAL}; #{THOUSAND_ROWS}")
     end
 
     def vote_out(machine)
@@ -44,7 +44,7 @@ module Lab
     def tie_a_vote
       provokes_vote
       gate_sql(member(1), "#{GATE_TABLE}; #{THOUSAND_ROWS}")
-      gate_sql(member(2), "#{COUNT_ORDERS}; SET wsrep_on = OFF, sql_log_bin = 0; DELETE FROM gate.orders")
+      gate_sql(member(2), "#{COUNT_ORDERS}; #{Sql::LOCAL}; DELETE FROM gate.orders")
       planned('maintenance', member(3).certname, 'on', '--reason', 'disks', '--yes')
       gate_sql(member(2), "INSERT INTO gate.orders VALUES (1, 'new')")
       await_status(/you to choose between the data of db1/, /puppet galera rebuild cluster_1 db1/)

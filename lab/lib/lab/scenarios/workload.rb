@@ -16,6 +16,6 @@ Lab::Scenario.define 'workload', 'conflicting transactions and DDL, a killed ser
 
   note 'one member loses a transaction behind the back of Galera'
   self.class.spoilt = true
-  as_root(member(3), 'SET wsrep_on = OFF, sql_log_bin = 0; DELETE FROM app.transactions ORDER BY id LIMIT 1')
+  as_root(member(3), "#{Lab::Sql::LOCAL}; DELETE FROM app.transactions ORDER BY id LIMIT 1")
   expect kept.complaints.last.to_s.include?('checksums'), "that is not noticed: #{kept.complaints}"
 end
