@@ -41,7 +41,8 @@
 # @param keep
 #   The number of newest backups that are always kept. The newest verified backup is kept, too.
 # @param keep_for
-#   Backups that are younger than this are kept as well, such as `30d`, `30 days`, `4w` or `1y`. `m` means minutes.
+#   Backups that are younger than this are kept as well, such as `30d`, `30 days`, `4w` or `1y`. `m` is refused, because
+#   it could mean minutes or months.
 # @param keep_daily
 #   Also keeps the last backup of each of so many days that have one, in UTC. A backup that only this, `keep_weekly` or
 #   `keep_monthly` keeps loses its binary logs.
@@ -216,8 +217,8 @@ define galera::backup (
       galera::shared_resource('package', $package, { 'ensure' => 'installed', 'require' => $server })
     }
 
-    if $keep_for =~ Pattern[/m[[:space:]]*\z/] {
-      warning("galera::backup '${title}': keep_for => '${keep_for}' means minutes, not months; use d, w or y for longer times")
+    if $keep_for =~ Pattern[/[^a-zA-Z]m([^a-zA-Z]|\z)/] {
+      fail("galera::backup '${title}': the m of keep_for => '${keep_for}' could mean minutes or months; write '180d' for six months, or '6min'")
     }
     [$keep_seconds, $max_seconds, $rehearse_seconds] = ['keep_for', 'max_age', 'rehearse_every'].map |$duration| {
       galera::checked('duration', $duration)

@@ -55,16 +55,19 @@ RSpec.describe 'galera::backup' do
     end
   end
 
-  { '6m' => 360, '4w' => 28 * 86_400, '1y' => 366 * 86_400 }.each do |duration, seconds|
+  { '6min' => 360, '4w' => 28 * 86_400, '1y' => 366 * 86_400 }.each do |duration, seconds|
     context "with keep_for => #{duration}" do
       let(:more) { { keep_for: duration } }
 
-      it 'converts it, and warns only of minutes' do
-        messages = []
-        allow(Puppet::Util::Log).to receive(:newmessage) { |log| messages << log.message }
-        expect(catalogue.resource('galera_backup', 'nightly')[:settings]).to include('keep_for' => seconds)
-        expect(messages.grep(/means minutes, not months/).any?).to eq(duration == '6m')
-      end
+      it { expect(catalogue.resource('galera_backup', 'nightly')[:settings]).to include('keep_for' => seconds) }
+    end
+  end
+
+  ['6m', '6 m ', '1y6m', '3m15d'].each do |duration|
+    context "with keep_for => '#{duration}'" do
+      let(:more) { { keep_for: duration } }
+
+      it { is_expected.to compile.and_raise_error(/could mean minutes or months.*180d/) }
     end
   end
 

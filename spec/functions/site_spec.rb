@@ -106,10 +106,17 @@ RSpec.describe 'the Hiera key galera::site' do
       expect([backup[:key], backup[:s3_secret_access_key]]).to eq(['hush-hush', nil])
     end
 
+    it 'takes the local folder for a replica if Hiera names it' do
+      site['repository'].delete('url')
+      node_data['galera::replica::repository'] = '/var/backups/galera'
+      expect(catalog('include galera::replica').resource('Class[galera::replica]')[:repository])
+        .to eq('/var/backups/galera')
+    end
+
     ["galera::backup { 'b':", "class { 'galera::replica':"].each do |start|
-      it "warns if #{start} } falls back to the local folder, unless the manifest names that" do
+      it "refuses #{start} } if it falls back to the local folder, unless the manifest names that" do
         site['repository'].delete('url')
-        expect(warnings("#{start} }")).to match([/uses the local folder/])
+        expect { catalog("#{start} }") }.to raise_error(/has s3_secret_access_key, but uses the local folder/)
         expect(warnings("#{start} repository => '/var/backups/galera' }")).to eq([])
       end
 
@@ -142,11 +149,73 @@ RSpec.describe 'the Hiera key galera::site' do
     expect(warnings).to match([/lacks max_connections of galera::site/])
   end
 
-  it 'warns when a second galera::site hides entries of the same cluster' do
-    node_data['galera::site'] = site.slice('cluster', 'monitors')
-    expect(warnings).to match([/hides .*client_tls/])
-    node_data['galera::site']['cluster'] = 'staging'
-    expect(warnings).to eq([])
+  context 'with a second galera::site' do
+    before { node_data['galera::site'] = site.slice('cluster', 'monitors', 'proxies') }
+
+    it "refuses a member or a replica that would lose the site's TLS, unless the node says so" do
+      node_data['galera::site']['repository'] = site['repository']
+      %w[member replica].each do |role|
+        expect { catalog("include galera::#{role}") }.to raise_error(/hides client_tls of a lower level/)
+      end
+      node_data['galera::site']['client_tls'] = nil
+      expect(warnings).to match([/hides orchestrators, override_options of/])
+    end
+
+    it "refuses a backup that would go to the member's own disk" do
+      node_data['galera::site']['repository'] = site['repository'].slice('key')
+      expect { catalog("galera::backup { 'b': }") }.to raise_error(/hides repository.url of a lower level/)
+      expect(warnings("galera::backup { 'b': repository => '/mnt/b' }")).to match([/hides .*repository.url/])
+    end
+
+    it 'only warns a proxy, which needs neither' do
+      expect(warnings('include galera::proxies')).to match([/hides .*client_tls/])
+    end
+
+    it 'is silent if that is for another cluster' do
+      node_data['galera::site']['cluster'] = 'staging'
+      expect(warnings).to eq([])
+    end
+  end
+
+  %w[member replica].product(%w[require_secure_transport bind-address loose_innodb_encrypt_log]).each do |role, option|
+    context "with #{option} for galera::#{role}" do
+      let(:key) { "galera::#{role}::override_options" }
+      let(:other) { { 'mysqld' => { 'max_connections' => 2 } } }
+      let(:protected) { { 'mysqld' => { option => option == 'bind-address' ? '10.0.0.1' : 'ON' } } }
+
+      define_method(:expect_refusal_until_left_out) do
+        expect { catalog("include galera::#{role}") }.to raise_error(/would lose .*extra_options/)
+        node_data["galera::#{role}::extra_options"] = { 'mysqld' => { option.tr('-', '_') => nil } }
+        expect(catalog("include galera::#{role}").resource("Class[galera::#{role}]")).not_to be_nil
+      end
+
+      it "refuses override_options that drop it from the site's" do
+        site['override_options'] = protected
+        node_data[key] = other
+        expect_refusal_until_left_out
+      end
+
+      it 'refuses a second galera::site that hides it' do
+        node_data['galera::site'] = site.except('override_options')
+        site['override_options'] = protected
+        expect_refusal_until_left_out
+      end
+
+      it 'refuses override_options that hide it from those of a lower level' do
+        common_data[key] = protected
+        node_data[key] = other
+        expect_refusal_until_left_out
+      end
+    end
+  end
+
+  it "refuses to give another cluster a secret of the site's settings, unless the manifest passes them" do
+    site.dig('override_options', 'mysqld')['report_password'] = "%{alias('secrets::report')}"
+    common_data.update('secrets::report' => 'hush',
+                       'lookup_options' => { 'secrets::report' => { 'convert_to' => 'Sensitive' } })
+    start = "class { 'galera::member': cluster => 'staging',"
+    expect { catalog("#{start} }") }.to raise_error(/would get the secret report_password of cluster 'cluster_1'/)
+    expect(warnings("#{start} override_options => galera::site('override_options') }", about: /secret/)).to eq([])
   end
 
   { 'event_scheduler: OFF' => /write 'OFF' with the quotes/, 'default_time_zone: +01:00' => /write '\+01:00'/,
@@ -213,11 +282,26 @@ RSpec.describe 'the Hiera key galera::site' do
         common_data[key] = { 'cluster_1' => { lower => list == 'backups' ? '2d' : 2 } }
       end
 
-      it 'names what the upper one hides' do
-        common_data[key]['more'] = nil
-        expect(warnings("include galera::#{list}", about: /instances/)).to match([/hides cluster_1.#{lower}, more of/])
-        node_data[key]['cluster_1'] = nil
-        expect(warnings("include galera::#{list}", about: /instances/)).to match([/hides cluster_1.#{lower}, more of/])
+      it 'refuses a hidden parameter' do
+        [{ upper => 5 }, nil].each do |own|
+          node_data[key]['cluster_1'] = own
+          expect { catalog("include galera::#{list}") }.to raise_error(/hides cluster_1.#{lower} of.*merge: deep/)
+        end
+      end
+
+      it 'takes a null for a parameter that the node is to lack' do
+        node_data[key]['cluster_1'][lower] = nil
+        expect(warnings("include galera::#{list}", about: /instances/)).to eq([])
+      end
+
+      it "#{list == 'backups' ? 'refuses' : 'warns of'} a hidden instance" do
+        common_data[key] = { 'more' => { lower => 2 } }
+        if list == 'backups'
+          expect { catalog("include galera::#{list}") }.to raise_error(/hides more of/)
+          node_data[key]['more'] = { 'ensure' => 'absent' }
+        end
+        found = warnings("include galera::#{list}", about: /instances/)
+        expect(found).to match(list == 'backups' ? [] : [/hides more of/])
       end
 
       it 'is silent if the site merges them, or passes the parameter' do

@@ -67,7 +67,7 @@ module Sites
       return Secret.new(text(name, key == 's3_proxy' ? form(key) : 'secret%dx')) if Values.secret?(type)
 
       case key
-      when DURATION then "#{mark(name, number(201..9999) * 60) / 60}m"
+      when DURATION then "#{mark(name, number(201..9999) * 60) / 60}min"
       when SIZE then "#{mark(name, number(201..9999))}#{@dice.pick(%w[M MB])}"
       when SECONDS then of_type(name, alternative(type, TYPES::PIntegerType))
       when QUOTED then of_type(name, alternative(type, TYPES::PStringType))

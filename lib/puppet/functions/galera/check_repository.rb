@@ -34,16 +34,22 @@ Puppet::Functions.create_function(:'galera::check_repository', Puppet::Functions
   # Without `url`, the credentials of a remote storage would go unused, and the backups to the member's own disk.
   def check_folder(scope, caller_name)
     site = ->(name) { call_function_with_scope(scope, 'galera::site', name) }
-    is_given = scope.resource.parameters[:repository]&.line || site.call('repository')
-    return if is_given || scope['repository'] != '/var/backups/galera'
+    return if scope['repository'] != '/var/backups/galera' || names_repository?(scope) || site.call('repository')
 
     name = %w[s3_secret_access_key sftp_private_key sftp_password].find { |one| plain(scope[one] || site.call(one)) }
     return unless name
 
-    Puppet.warning("#{caller_name} on #{scope.compiler.node.name} has #{name}, but uses the local folder " \
-                   "#{scope['repository']}. Set its repository, also if you mean that folder, or 'url' in that of " \
-                   "galera::site, such as 's3://bucket/prefix'")
-    nil
+    raise ArgumentError, "#{caller_name} on #{scope.compiler.node.name} has #{name}, but uses the local folder " \
+                         "#{scope['repository']}. Set its repository, also if you mean that folder, or 'url' in " \
+                         "that of galera::site, such as 's3://bucket/prefix'"
+  end
+
+  # In the manifest, or for a class in Hiera
+  def names_repository?(scope)
+    return true if scope.resource.parameters[:repository]&.line
+
+    scope.resource.class? &&
+      call_function_with_scope(scope, 'lookup', "#{scope['name']}::repository", { 'default_value' => nil })
   end
 
   def needed(scope)

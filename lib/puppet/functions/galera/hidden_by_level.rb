@@ -7,7 +7,7 @@ Puppet::Functions.create_function(:'galera::hidden_by_level', Puppet::Functions:
   # @param key The key.
   # @param value What the node has got.
   # @param identity An entry in which the lowest level differs if it describes something else, and so loses nothing.
-  # @return [Array[String]] Their paths, such as `nightly.keep_for`.
+  # @return [Hash] Those entries, nested as in Hiera, such as `{ 'nightly' => { 'keep_for' => '90d' } }`.
   dispatch :hidden_by_level do
     scope_param
     param 'String', :key
@@ -19,17 +19,16 @@ Puppet::Functions.create_function(:'galera::hidden_by_level', Puppet::Functions:
   def hidden_by_level(scope, key, value, identity = nil)
     all = call_function_with_scope(scope, 'lookup', key, { 'merge' => 'reverse_deep', 'default_value' => {} })
     all = all.unwrap if all.respond_to?(:unwrap)
-    identity && all[identity] != value[identity] ? [] : missing(all, value)
+    identity && all[identity] != value[identity] ? {} : missing(all, value)
   rescue Puppet::Error => e
     Puppet.info("the lower levels of #{key} cannot be read: #{e.class}")
-    []
+    {}
   end
 
   def missing(all, own)
-    return [] unless all.is_a?(Hash) && own.is_a?(Hash)
+    return {} unless all.is_a?(Hash) && own.is_a?(Hash)
 
-    all.flat_map do |name, value|
-      own.key?(name) ? missing(value, own[name]).map { |inner| "#{name}.#{inner}" } : name.to_s
-    end
+    all.to_h { |name, value| [name, own.key?(name) ? missing(value, own[name]) : value] }
+       .reject { |name, inner| own.key?(name) && inner.empty? }
   end
 end
