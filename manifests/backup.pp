@@ -71,10 +71,10 @@
 #   Whether the binary logs are archived, too, so that the cluster can be restored to any transaction.
 # @param replicas
 #   Implies `binlogs`. Whether an idle cluster archives a transaction each minute, so that replicas can tell that it is alive.
-#   `puppet galera demote` needs it, too.
+#   The members then stop and stay down once they read that a replica was promoted. `puppet galera demote` needs it, too.
 # @param fenced
-#   Implies `replicas`. Whether the members stop and stay down once a replica was promoted. After an outage of all members,
-#   the cluster then waits for the repository.
+#   Implies `replicas`. Whether the cluster stays down after an outage of all members until it can read in the repository
+#   that no replica was promoted.
 # @param rehearse
 #   With `binlogs`, whether restores are rehearsed: a member replays the archive from one backup to the next, and
 #   compares the result with that backup.

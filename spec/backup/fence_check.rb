@@ -73,11 +73,42 @@ RSpec.describe 'the fence' do
     end
   end
 
-  it 'reports a promotion from before `fenced`, and neither stops nor blocks the member' do
+  context 'without `fenced`' do
+    before { guard(fenced: false).watch { 'u' } }
+
+    it 'keeps a member down that returns after a promotion, also once it has lost the repository' do
+      takeover.announce('a1')
+      expect(start).to be(false)
+      declare(fenced: false, repository: '/srv/away')
+      expect(start { declare(fenced: false) }).to be(false)
+    end
+
+    it 'stops a running member, and reports the promotion only while it can read it' do
+      takeover.announce('a1')
+      running = guard(fenced: false)
+      expect { running.watch { 'u' } }.to raise_error(/db4 was promoted/)
+      expect([stops, running.fields]).to match([%w[start-1], include('site' => 'promoted', 'rival' => 'db4')])
+      FileUtils.rm_rf('/srv/share')
+      expect { running.watch { nil } }.to raise_error(backup::Error)
+      expect(running.fields).to include('site' => 'promoted', 'rival' => nil)
+    end
+
+    it 'lets a member start the cluster while the repository is missing or hangs' do
+      declare(fenced: false, repository: '/srv/away')
+      expect(start).to be(true)
+      with_mount do |server|
+        declare(fenced: false, repository: '/mnt')
+        Process.kill('STOP', server)
+        expect([start, Dir.glob('/run/galera-member/{join-only,fence-unchecked}')]).to eq([true, []])
+      end
+    end
+  end
+
+  it 'reports a promotion from before its first check, and neither stops nor blocks the member' do
     takeover.announce('a1')
     rivals = [false, true, true].map { |fenced| guard(fenced: fenced).tap { |one| one.watch { 'u' } } }
     expect([stops, start]).to eq([[], true])
-    expect(rivals.map(&:fields)).to all(eq('site' => nil, 'rival' => 'db4'))
+    expect(rivals.map(&:fields)).to all(include('site' => nil, 'rival' => 'db4'))
   end
 
   it 'does not stop a member that release 0.5.0 has let run' do
@@ -129,7 +160,7 @@ RSpec.describe 'the fence' do
     declare(repository: '/srv/away')
     start { |line| marks.add('override') if line.match?(/both sites would take writes.*touch /) }
     guard(fenced: false).watch { 'u' }
-    expect(marks.to_a).to eq([])
+    expect(marks.to_a).to eq(%w[armed])
     expect { takeover.final_seqno }.to raise_error(/may still take writes/)
   end
 

@@ -170,11 +170,11 @@ class TwoSites
     undo(attempt, host, number)
   end
 
-  # A drill by `promote --force`, whose server is gone. A member gets `fenced => true` afterwards. The command for
+  # A drill by `promote --force`, whose server is gone. A member gets `replicas => true` afterwards. The command for
   # drills has no step in the repository.
   def forget_drill(attempt, host, _)
     takeover(attempt, host).announce('f')
-    2.times { fence(attempt, 'db1').review(fenced: true) }
+    2.times { fence(attempt, 'db1').review }
   rescue SITES::Fence::Closed
     @outcomes << :stopped_by_drill
   end

@@ -73,7 +73,7 @@ module PuppetX
             loop do
               @report.attempt(:fence) { guard.watch { @source.server.status.state_uuid } } if @spool.read('uploaded')
               fields = guard.fields
-              @report.update(fields.merge('fenced' => guard.fence.applies?))
+              @report.update(fields)
               ROUND_SECONDS.times { Kernel.sleep(1) if guard.fields == fields }
             end
           end

@@ -14,7 +14,7 @@ module PuppetX
       # Ends following, and lets the replica take writes. It needs neither Puppet Server nor orchestrator, and
       # with +force+ not even the repository.
       class Promotion
-        UNFENCED = 'the first site stops and stays down if it has `fenced => true` and reaches the repository; ' \
+        UNFENCED = 'the first site stops and stays down if it has `replicas => true` and reaches the repository; ' \
                    'otherwise both sites can take writes'
         PAUSED = "after 'puppet galera replica resume' a promotion applies the whole archive, any mistake included; " \
                  '--force gives up all that the replica has not applied'

@@ -8,11 +8,19 @@ module PuppetX
       module Sites
         # A member's side of a move between sites. Takeover is the replica's.
         #
-        # A promotion closes the fence of each member that was armed or demoted before it. `fenced => true` arms a
-        # member only while there is no promotion, so that a forgotten one cannot stop the cluster.
+        # A promotion closes the fence of each member that was armed or demoted before it. A member is armed only
+        # while there is no promotion, so that a forgotten one cannot stop a cluster that gets `replicas` later.
         class Fence
           # A replica takes the writes now.
-          class Closed < Error; end
+          class Closed < Error
+            attr_reader :host
+
+            def initialize(host)
+              @host = host
+              super("this site refuses writes, because the replica #{host} was promoted",
+                    "make it a replica of the new site (docs/second-site.md); #{Fence.undo_advice(host)}")
+            end
+          end
 
           # All other marks are the ids of demotions.
           ARMED = 'armed'
@@ -42,13 +50,14 @@ module PuppetX
             @marks.to_a - [ARMED, CLOSED, OVERRIDE, ALWAYS]
           end
 
-          def disarm
-            [ARMED, ALWAYS].each { |mark| @marks.delete(mark) }
-          end
-
           # Whether a promotion keeps this member down
           def applies?
             (@marks.to_a - [OVERRIDE]).any?
+          end
+
+          # Whether a start has to wait for a repository that cannot be read. +fenced+: the parameter of galera::backup.
+          def needs_repository?(fenced:)
+            fenced ? applies? : (@marks.to_a - [ARMED, ALWAYS, OVERRIDE]).any?
           end
 
           # A demoted member may not: it could outlast the others, while its record says that it has stopped.
@@ -68,13 +77,13 @@ module PuppetX
           # Raises if the server must stop. Returns the record of a promotion that does not stop it, or nil.
           # +running+: the state UUID of the server, if it runs. Release 0.5.0 let it run with another one than the
           # replica's.
-          def review(fenced:, running: nil)
+          def review(running: nil)
             promotion = @records.promotion
             if promotion
               @marks.delete(ALWAYS) if running && running != promotion['state_uuid']
               close(promotion) if applies?
             else
-              @marks.add(ARMED) if fenced
+              @marks.add(ARMED)
               [CLOSED, ALWAYS].each { |mark| @marks.delete(mark) }
             end
             promotion
@@ -85,9 +94,7 @@ module PuppetX
           def close(promotion)
             @marks.add(CLOSED)
             @marks.delete(OVERRIDE)
-            host = promotion.fetch('host')
-            raise Closed.new("this site refuses writes, because the replica #{host} was promoted",
-                             "make it a replica of the new site (docs/second-site.md); #{Fence.undo_advice(host)}")
+            raise Closed, promotion.fetch('host')
           end
         end
       end

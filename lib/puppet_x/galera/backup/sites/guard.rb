@@ -28,18 +28,22 @@ module PuppetX
 
           # The block returns the state UUID of the running server, or nil.
           def watch(&running)
-            fence.disarm unless @config.fenced?
-            @rival = witness.record { @deadline.call { review(&running) } }
+            @rival = witness.record { @deadline.call { review(&running) } }&.fetch('host')
             @marks.delete(Fence::OVERRIDE) if fence.demotions.empty?
-          rescue Fence::Closed
+          rescue Fence::Closed => e
+            @rival = e.host
             stop_server if yield
+            raise
+          rescue Error
+            @rival = nil if @marks.include?(Fence::CLOSED) # an operator may now override the fence
             raise
           end
 
-          # For the status: how far a move has come, and a promoted replica that does not stop this site
+          # For the cluster: how far a move has come, the promoted replica, and whether a start needs the repository
           def fields
             closed = @marks.include?(Fence::CLOSED) && !@marks.include?(Fence::OVERRIDE)
-            { 'site' => closed ? 'promoted' : ('demoted' if fence.demotions.any?), 'rival' => @rival&.fetch('host') }
+            { 'site' => closed ? 'promoted' : ('demoted' if fence.demotions.any?), 'rival' => @rival,
+              'fenced' => fence.needs_repository?(fenced: @config.fenced?) }
           end
 
           private
@@ -47,7 +51,7 @@ module PuppetX
           # A demoted member runs only if it was started by the override.
           def review
             fence.pass if fence.demotions.any? && yield
-            fence.review(fenced: @config.fenced?, running: (yield if @marks.include?(Fence::ALWAYS)))
+            fence.review(running: (yield if @marks.include?(Fence::ALWAYS)))
           end
 
           # During a handover the writer would acknowledge more rows that the new site lacks.

@@ -15,8 +15,8 @@ module PuppetX
   module Galera
     module Backup
       module Sites
-        # Applies the Fence before a start of the database. Without the repository a member may join the others, which
-        # have passed the fence, but may start or restore the cluster only with a Witness.
+        # Applies the Fence before a start of the database. Without the repository a member with `fenced` may join the
+        # others, which have passed the fence, but may start or restore the cluster only with a Witness.
         class StartCheck
           FIRST_SECONDS = 10
           RETRY_SECONDS = 5
@@ -68,7 +68,6 @@ module PuppetX
           def passed?(config, seconds)
             guard = Guard.new(config, @marks)
             fence = guard.fence
-            fence.disarm unless config.fenced?
             error = failure(guard, @deadlines[config.repository] ||= Deadline.new, seconds) if fence.applies?
             !error || File.exist?(@override) || starts_unchecked?(config, guard, error)
           end
@@ -76,6 +75,11 @@ module PuppetX
           # A failed start returns the grant.
           def starts_unchecked?(config, guard, error)
             fence = guard.fence
+            unless fence.needs_repository?(fenced: config.fenced?)
+              Puppet.warning("the server starts without a check for a promoted replica: #{error.text}")
+              return true
+            end
+
             granted = MemberState.new.token
             @unchecked = fence.may_join_unchecked? && relies_on_others?(config, guard.witness, error, joins: !granted)
             return true if @unchecked
