@@ -231,6 +231,7 @@ TypePtr PlanChecker::own_function(const syntax::Expr& at, const Shape::MemberOf&
                                   const syntax::Lambda* block) {
   const syntax::FunctionDecl& decl = *function.member->function;
   const auto& parameters = decl.parameters;
+  if (facts_.notes != nullptr) facts_.notes->calls.emplace(&shape_, function.key);
   if (block != nullptr) {
     report(Code::wrong_arguments, block->span, quoted(decl.name.text) + " takes no lambda", "functions of plans take values only");
     lambda(*block, {});

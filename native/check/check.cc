@@ -7,6 +7,7 @@
 #include "check/checker.h"
 #include "check/competition.h"
 #include "check/flow.h"
+#include "check/lost_overrides.h"
 #include "check/misspellings.h"
 
 namespace plan::check {
@@ -70,6 +71,7 @@ void learn(std::vector<Text> texts, Study& study) {
   const Model& model = *study.model;
   const Members members = check(model, found, &study.notes, &resource_types);
   check_misspellings(model, *findings.sources, members, study.notes, found);
+  check_lost_overrides(model, study.notes, found);
   for (const auto& shape : model.shapes()) findings.plans.push_back(shape->lineage->name);
   for (diagnostics::Diagnostic& one : found.sorted()) {
     if (judged[one.span.source]) findings.diagnostics.push_back(std::move(one));

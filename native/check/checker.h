@@ -287,6 +287,13 @@ struct Arity {
   std::size_t most;
 };
 [[nodiscard]] Arity arity_of(syntax::List<syntax::Parameter> parameters);
+// Whether `function` accepts every number of arguments that `inherited` does.
+[[nodiscard]] bool takes_the_calls_of(const syntax::FunctionDecl& function, const syntax::FunctionDecl& inherited);
+
+// visibility.cc
+[[nodiscard]] std::string as_listed(const Shape::MemberOf& member);      // `$name`, `name()` or `name`, in backticks
+[[nodiscard]] std::set<std::string_view> queues_of(const syntax::ActionDecl& action);      // that its arcs name
+[[nodiscard]] bool serves_other_queues(const syntax::ActionDecl& inherited, const Shape::MemberOf& added);
 
 // A type expression outside of plans, or the arguments of a parent.
 void check_alias(const Model& model, const Shape* in, const syntax::Expr& type, diagnostics::Diagnostics& diagnostics);

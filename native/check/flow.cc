@@ -216,8 +216,12 @@ class Flow {
   void variable(const syntax::VariableDecl& decl) {
     const VariableSymbol* known = model_.symbols(shape_).variable(decl.name.text);
     if (known == nullptr || known->decl == nullptr || known->parameter || known->is_derived() || is_unread(decl.name.text)) return;
-    const bool used = std::any_of(family_facts_.begin(), family_facts_.end(),
-                                  [&](const PlanFacts* plan) { return plan->variables.contains(decl.name.text); });
+    const bool used = std::any_of(family_.begin(), family_.end(), [&](const Shape* plan) {
+      const auto facts = facts_.plans.find(plan);
+      const VariableSymbol* meant = model_.symbols(*plan).variable(decl.name.text);      // may be a private namesake
+      return facts != facts_.plans.end() && facts->second.variables.contains(decl.name.text) &&
+             (meant == nullptr || meant->key == known->key);
+    });
     if (used) return;
     report(Code::unused_variable, decl.name.span, "'$" + std::string(decl.name.text) + "' is declared and never used",
            "leave it out, or use it");

@@ -1,9 +1,11 @@
 // What the walk learns about single places of the texts, for tools that show it. Noted only when asked for.
 #pragma once
 
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "base/span.h"
@@ -11,6 +13,8 @@
 #include "types/type.h"
 
 namespace plan::check {
+
+struct Shape;
 
 struct Notes {
   struct Local {
@@ -26,6 +30,7 @@ struct Notes {
   std::vector<Use> locals;          // every place that names one; of two notes of one place the later counts
   std::string_view unknown;         // the name of a variable that is not there: `in_reach` are the locals that are, at its place
   std::vector<Local> in_reach;
+  std::set<std::pair<const Shape*, std::string_view>> calls;      // a plan, and the key of a function that its code calls
 };
 
 }  // namespace plan::check

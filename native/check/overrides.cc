@@ -18,6 +18,12 @@ Arity arity_of(syntax::List<syntax::Parameter> parameters) {
   return arity;
 }
 
+bool takes_the_calls_of(const syntax::FunctionDecl& function, const syntax::FunctionDecl& inherited) {
+  const Arity before = arity_of(inherited.parameters);
+  const Arity now = arity_of(function.parameters);
+  return now.least <= before.least && now.most >= before.most;
+}
+
 void PlanChecker::overrides() {
   if (shape_.parent == nullptr) return;
   for (const syntax::Member& member : shape_.decl->members) {
@@ -87,9 +93,7 @@ void PlanChecker::override_queue(const syntax::QueueDecl& decl) {
 void PlanChecker::override_function(const syntax::FunctionDecl& decl) {
   const Shape::MemberOf* inherited = model_.by_key(*shape_.parent).function(shape_.key_of(syntax::MemberKind::function, decl.name.text));
   if (inherited == nullptr) return;
-  const Arity before = arity_of(inherited->member->function->parameters);
-  const Arity now = arity_of(decl.parameters);
-  if (now.least <= before.least && now.most >= before.most) return;
+  if (takes_the_calls_of(decl, *inherited->member->function)) return;
   report(Code::incompatible_override, decl.name.span,
          "plan " + quoted(inherited->owner->lineage->name) + " calls " + quoted(decl.name.text) + " with other arguments",
          "take the same parameters as there; more of them need defaults");

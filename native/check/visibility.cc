@@ -20,10 +20,6 @@ using MemberOf = Shape::MemberOf;
 
 namespace {
 
-std::string shown(const MemberOf& member) {
-  return "`" + syntax::print(syntax::ListedName{member.member->kind, {member.name, {}}}) + "`";
-}
-
 bool names(const syntax::ListedName& listed, MemberKind kind, std::string_view name) {
   return listed.name.text == name && listed.kind == (kind == MemberKind::action ? MemberKind::queue : kind);
 }
@@ -59,27 +55,6 @@ Reach unlisted_reach(const MemberOf& member) {
   }
   const bool former = declared.kind == MemberKind::variable && declared.variable->access == Visibility::former;
   return former || member.is_interface() ? Reach::module : Reach::plan;
-}
-
-std::set<std::string_view> queues_of(const syntax::ActionDecl& action) {
-  std::set<std::string_view> names;
-  for (const syntax::ActionItem& item : action.items) {
-    if (item.arc == nullptr || item.arc->source.kind != syntax::SourceKind::queue) continue;
-    names.insert(item.arc->source.name.text);
-  }
-  return names;
-}
-
-// Such an action does another job. If it replaced the inherited one, nothing would take that one's tokens any more.
-bool serves_other_queues(const syntax::ActionDecl& inherited, const MemberOf& added) {
-  const std::set<std::string_view> theirs = queues_of(inherited);
-  const std::set<std::string_view> ours = queues_of(*added.member->action);
-  const auto declares_one = [&](const syntax::Member& member) {
-    return member.kind == MemberKind::queue &&
-           std::ranges::any_of(member.queue->names, [&](const syntax::Name& one) { return ours.contains(one.text); });
-  };
-  return !theirs.empty() && std::ranges::none_of(ours, [&](std::string_view one) { return theirs.contains(one); }) &&
-         std::ranges::any_of(added.owner->decl->members, declares_one);
 }
 
 // Null unless it is made of built-in types alone: aliases have no targets yet while members are placed.
@@ -128,12 +103,35 @@ std::string_view obstacle_to_override(const Model& model, const MemberOf& offere
     return "that one takes from other queues";
   }
   if (theirs.kind != MemberKind::function) return {};
-  const Arity before = arity_of(theirs.function->parameters);
-  const Arity now = arity_of(added.member->function->parameters);
-  return now.least <= before.least && now.most >= before.most ? "" : "that one is called with other arguments";
+  return takes_the_calls_of(*added.member->function, *theirs.function) ? "" : "that one is called with other arguments";
 }
 
 }  // namespace
+
+std::string as_listed(const MemberOf& member) {
+  return "`" + syntax::print(syntax::ListedName{member.member->kind, {member.name, {}}}) + "`";
+}
+
+std::set<std::string_view> queues_of(const syntax::ActionDecl& action) {
+  std::set<std::string_view> names;
+  for (const syntax::ActionItem& item : action.items) {
+    if (item.arc == nullptr || item.arc->source.kind != syntax::SourceKind::queue) continue;
+    names.insert(item.arc->source.name.text);
+  }
+  return names;
+}
+
+// Such an action does another job. If it replaced the inherited one, nothing would take that one's tokens any more.
+bool serves_other_queues(const syntax::ActionDecl& inherited, const MemberOf& added) {
+  const std::set<std::string_view> theirs = queues_of(inherited);
+  const std::set<std::string_view> ours = queues_of(*added.member->action);
+  const auto declares_one = [&](const syntax::Member& member) {
+    return member.kind == MemberKind::queue &&
+           std::ranges::any_of(member.queue->names, [&](const syntax::Name& one) { return ours.contains(one.text); });
+  };
+  return !theirs.empty() && std::ranges::none_of(ours, [&](std::string_view one) { return theirs.contains(one); }) &&
+         std::ranges::any_of(added.owner->decl->members, declares_one);
+}
 
 bool MemberOf::is_interface() const {
   if (member->kind == MemberKind::queue) return member->queue->direction != syntax::Direction::internal;
@@ -223,7 +221,7 @@ MemberOf* Model::overridden_by(Shape& shape, const std::vector<std::size_t>& nam
     if (obstacle_to_override(*this, inherited, added).empty()) return &inherited;
     refused = &inherited;
   }
-  const std::string own = shown(added) + " stays this plan's own and ";
+  const std::string own = as_listed(added) + " stays this plan's own and ";
   if (refused != nullptr) {
     const auto consults_it = [&](const MemberOf& one) { return stands_in_for(shape, one, added); };
     if (std::ranges::any_of(shape.members, consults_it)) return nullptr;
@@ -258,7 +256,7 @@ std::string_view Model::new_key(const Shape& shape, const std::vector<std::size_
   if (taken == namesakes.end()) return key;
   if (is_stored(kind) && !added.is_for_old_heirs()) {
     report(Code::duplicate_member, name_of(added).span,
-           "plan " + quoted(shape.members[*taken].origin->lineage->name) + " already has a private " + shown(added),
+           "plan " + quoted(shape.members[*taken].origin->lineage->name) + " already has a private " + as_listed(added),
            "variables, queues and actions are stored by module and name: rename one, or share it to override it");
   }
   return in_front("::" + shape.lineage->name).substr(2);

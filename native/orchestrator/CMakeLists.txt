@@ -30,7 +30,7 @@ plan_layer(orchestrator
   SOURCES checks.cc first_step.cc conversation.cc declaration.cc memory_loss.cc process.cc programs.cc timeline.cc
           service/commit.cc service/configure.cc service/dead_letters.cc service/describe.cc service/describe_net.cc
           service/events.cc service/forks.cc service/operator.cc service/reports.cc service/service.cc service/watch.cc
-  DEPENDS orchestrator_store protocol engine diagnostics values base
+  DEPENDS orchestrator_store protocol check engine diagnostics values base
   SYSTEM plan_boost)
 
 find_package(OpenSSL REQUIRED)

@@ -1,6 +1,7 @@
 // What operators say to served processes.
 #include <algorithm>
 
+#include "check/hooks.h"
 #include "engine/code.h"
 #include "engine/program.h"
 #include "orchestrator/service/service_state.h"
@@ -126,9 +127,9 @@ Result<boost::json::value> Service::State::order(const Order& order, Instant now
   const auto value = values::from_json(order.value, process->program.get());
   if (!value) return Error{"malformed", "value: " + value.error().message, inputs_text(*process->engine)};
   now = advance(now);
-  const values::Value veto = consult(*process, "veto_operator_input", order.input, *value, now);
+  const values::Value veto = consult(*process, check::kVetoHook, order.input, *value, now);
   if (veto.is(values::Kind::string)) return Error{"refused", values::to_string(veto)};
-  const values::Value comment = consult(*process, "comment_on_operator_input", order.input, *value, now);
+  const values::Value comment = consult(*process, check::kCommentHook, order.input, *value, now);
   const std::unique_ptr<engine::Engine> trial = order.dry_run ? process->engine->copy() : nullptr;
   engine::Engine& engine = trial ? *trial : *process->engine;
   boost::json::object before = picture(engine);

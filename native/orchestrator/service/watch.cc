@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "check/hooks.h"
 #include "engine/code.h"
 #include "engine/program.h"
 #include "orchestrator/checks.h"
@@ -15,7 +16,6 @@ namespace plan::orchestrator {
 
 namespace {
 
-constexpr const char* kFunction = "overview";   // of a plan that has one
 constexpr std::chrono::seconds kWithoutWatcher{60};
 constexpr const char* kFixThePlan =
     "'journalctl -u plan-orchestrator' shows the error; fix the plan, and run 'puppet agent -t' on the orchestrator's host";
@@ -325,8 +325,8 @@ values::Value Service::State::consult(const Process& process, const char* functi
 Told Service::State::ask_overview(const Process& process, Instant now, std::chrono::milliseconds report_age) const {
   boost::json::value nothing{{"health", "healthy"}, {"size", nullptr}, {"problems", boost::json::array()},
                              {"members", boost::json::array()}, {"decisions", boost::json::array()}};
-  if (!process.engine->has_function(kFunction, 1) || process.engine->ended()) return {std::move(nothing)};
-  const auto answer = process.engine->ask(kFunction, {contacts(process, now, report_age)});
+  if (!process.engine->has_function(check::kOverviewHook, 1) || process.engine->ended()) return {std::move(nothing)};
+  const auto answer = process.engine->ask(check::kOverviewHook, {contacts(process, now, report_age)});
   std::string problem;
   if (answer) {
     boost::json::value told = values::to_json(*answer);
@@ -358,9 +358,8 @@ std::string Service::State::health_of(const Process& process, const Told& told, 
 
 // The only way from watchers to the actions of a plan. The plan's function returns undef while its state is up to date.
 void Service::State::pass_on_sightings(Process& process, Instant now) {
-  constexpr const char* kSummarize = "summarize_watchers";
-  if (full || process.engine->ended() || !process.engine->has_function(kSummarize, 1)) return;
-  const auto summary = process.engine->ask(kSummarize, {contacts(process, now, kReportAge)});
+  if (full || process.engine->ended() || !process.engine->has_function(check::kSummaryHook, 1)) return;
+  const auto summary = process.engine->ask(check::kSummaryHook, {contacts(process, now, kReportAge)});
   if (summary && summary->is_undef()) return;
   const engine::Posted token{"watcher_summaries", summary ? *summary : values::Value()};
   const Status usable = summary ? process.engine->accepts(token.queue, token.value) : Status(summary.error());
