@@ -14,7 +14,7 @@ require_relative 'support/compiler_library'
 # The module path of the specs holds links to this module and to one with heirs of its plans, and is gone afterwards.
 FIXTURE_MODULES = Dir.mktmpdir('galera-spec-modules')
 File.symlink(MODULE_ROOT, File.join(FIXTURE_MODULES, 'galera'))
-File.symlink(File.join(MODULE_ROOT, 'spec/fixtures/heirs/0.2.0/site'), File.join(FIXTURE_MODULES, 'site'))
+File.symlink(File.join(MODULE_ROOT, 'spec/fixtures/site'), File.join(FIXTURE_MODULES, 'site'))
 
 RSpec.configure do |config|
   config.mock_with :rspec

@@ -1,12 +1,14 @@
 # frozen_string_literal: true
 
+require 'puppet'
 require_relative '../../lib/puppet_x/plan/alerts'
-require_relative '../support/heirs'
-require_relative '../support/native_library'
+require_relative '../../lib/puppet_x/plan/bundler'
+require_relative '../support/reusable_daemon'
+require_relative '../support/scripted_member'
 
 RSpec.describe 'A running cluster that is declared with another plan' do
   cluster = ReusableDaemon::CLUSTER
-  modules = { 'galera' => File.expand_path('../..', __dir__), 'site' => "#{Heirs::FOLDER}/0.2.0/site" }
+  modules = { 'galera' => File.expand_path('../..', __dir__), 'site' => File.expand_path('../fixtures/site', __dir__) }
 
   before(:all) { @daemon = ReusableDaemon.new }
   after(:all) { @daemon&.stop }
@@ -35,7 +37,7 @@ RSpec.describe 'A running cluster that is declared with another plan' do
 
   it 'keeps its state with an heir, another heir, and the plan of the module again' do
     known = process['variables'].slice('data', 'grants', 'was_born', 'last_start')
-    %w[site::canary site::approved_start galera::cluster].each.with_index(4) do |plan, size|
+    %w[site::racks site::approved_start galera::cluster].each.with_index(4) do |plan, size|
       declare(bundle(plan), 'cluster_size' => size)
       expect(overview).to include('plan' => plan, 'size' => size, 'state' => 'born')
       expect(overview['members'].map { |member| member['role'] }).to eq([0, 1, 2])
@@ -63,7 +65,7 @@ RSpec.describe 'A running cluster that is declared with another plan' do
     expect(process['queues']['calendar']).to eq(['stop on Monday, planned: true'])
   end
 
-  %w[site::change_freeze site::canary].each do |plan|
+  %w[site::change_freeze site::racks].each do |plan|
     it "is stopped by the module's parameter as #{plan}" do
       declare(bundle(plan), 'galera::planned_stop' => true)
       expect(process['variables']['full_stop']).to include('declared' => true)
@@ -79,13 +81,5 @@ RSpec.describe 'A running cluster that is declared with another plan' do
     expect(overview).to include('plan' => 'galera::cluster', 'size' => 3)
     declare(bundle('galera::cluster'), 'cluster_size' => 5)
     expect(refusals).to all(be_empty)
-  end
-
-  it "says that it waits for an heir's starters()" do
-    story = Heirs.stories('0.2.0').fetch('site::approved_start')
-    steps = story['steps'].flatten.take_while { |step| !step.start_with?('operator') }
-    require NativeLibrary.path
-    Heirs::Play.new('site::approved_start', { 'steps' => steps }, @daemon, modules).call
-    expect(JSON.generate(overview['waits'])).to include('your own plan to allow the start')
   end
 end

@@ -12,6 +12,7 @@ RSpec.describe "an heir's veto while a member is away" do
   absence = YAML.safe_load(File.read("#{root}/spec/plans/absence.test.yaml"), aliases: true)
   outage = absence['tests'].values.first.first(3)
   wait = "{ 'for' => 'all', 'risk' => 'none', 'next' => 'wait' }"
+  all_held = "members().all |$_, $node| { $node.dig('report', 'held') }"
 
   define_method(:play) do |function, steps|
     skip 'planctl is not built (tools/build-release)' unless File.executable?(planctl)
@@ -28,8 +29,8 @@ RSpec.describe "an heir's veto while a member is away" do
   end
 
   ["function obstacle() { if members().any |$_, $node| { $node.report.seqno < 0 } { #{wait} } }",
-   "function missing() { unless all_gave_up() and not_held().empty { #{wait} } }",
-   'function starters() { if !$was_born or not_held().empty { members() } else { {} } }'].each do |function|
+   "function missing() { if $was_born and !(#{all_held}) { #{wait} } }",
+   "function starters() { if !$was_born or #{all_held} { members() } else { {} } }"].each do |function|
     it "waits for it, and starts when it is back, with #{function[/\w+\(\)/]}" do
       play(function, [{ 'after' => '30s', 'run' => %w[db1 db2], 'expect' => '$grants == 0' },
                       { 'run' => %w[db3 db1 db2 db3 db1 db2], 'expect' => "has_grant('db1')" }])
