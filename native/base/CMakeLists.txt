@@ -1,1 +1,1 @@
-plan_layer(base SOURCES assert.cc duration.cc printable.cc)
+plan_layer(base SOURCES assert.cc duration.cc percent.cc printable.cc)

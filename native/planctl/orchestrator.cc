@@ -7,11 +7,11 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "base/percent.h"
 #include "base/printable.h"
 #include "planctl/api.h"
 #include "planctl/sources.h"
 #include "planctl/table.h"
-#include "protocol/path.h"
 #include "values/json.h"
 
 namespace plan::planctl {
@@ -63,7 +63,7 @@ std::string waiting_cell(const value& cluster) {
 std::string process_cell(const value& identity) { return cell(identity, "certname") + " " + cell(identity, "resource"); }
 
 std::string path_of(const Options& options, const std::string& part = {}) {
-  return "/plan/v1/clusters/" + protocol::encode_segment(options.cluster) + part;
+  return "/plan/v1/clusters/" + percent_encode(options.cluster) + part;
 }
 
 // ------------------------------------------------------------------------------------------------ tables
@@ -241,7 +241,7 @@ Result<value> send(Api& api, const Options& given) {
                  "values are JSON: a string is written in double quotes, '\"text\"'"};
   }
   const boost::json::object body{{"value", std::move(*said)}, {"dry_run", given.dry_run}};
-  return api.post(path_of(given, "/inputs/" + protocol::encode_segment(given.input)), boost::json::serialize(body));
+  return api.post(path_of(given, "/inputs/" + percent_encode(given.input)), boost::json::serialize(body));
 }
 
 constexpr std::string_view kHelp =

@@ -5,6 +5,7 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "base/percent.h"
 #include "protocol/exchange.h"
 #include "protocol/fields.h"
 #include "protocol/path.h"
@@ -163,8 +164,8 @@ json::object write_gauges(const Seen& seen) {
 }  // namespace
 
 std::string watch_path(const values::ProcessIdentity& process) {
-  return std::string(protocol::kProcessesPrefix) + protocol::encode_segment(process.certname) + "/" +
-         protocol::encode_segment(process.resource) + "/watch";
+  return std::string(protocol::kProcessesPrefix) + percent_encode(process.certname) + "/" +
+         percent_encode(process.resource) + "/watch";
 }
 
 std::string write_call(const std::string& cluster, const std::string& known, std::chrono::milliseconds wait,

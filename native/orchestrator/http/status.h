@@ -3,12 +3,12 @@
 #pragma once
 
 #include <functional>
-#include <map>
 #include <string>
 #include <vector>
 
 #include <boost/json/value.hpp>
 
+#include "base/percent.h"
 #include "orchestrator/http/routes.h"
 
 namespace plan::orchestrator::http {
@@ -16,8 +16,6 @@ namespace plan::orchestrator::http {
 inline constexpr std::string_view kServiceName = "plan-orchestrator";
 
 enum class ServiceState : std::uint8_t { running, error, stopping, standby };
-
-using Query = std::map<std::string, std::string>;
 
 // `name` empty: all services. `details` is called for the levels info and debug, which ask for something under "status".
 // `alert`: what is wrong with a service that is in `error`. `warnings` do not change the state.

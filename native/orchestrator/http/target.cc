@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "protocol/path.h"
-
 namespace plan::orchestrator::http {
 
 namespace {
@@ -19,16 +17,10 @@ std::string_view take_until(std::string_view& text, char separator) {
 }  // namespace
 
 std::optional<Target> split_target(std::string_view target) {
-  Target result;
-  result.path = take_until(target, '?');
-  while (!target.empty()) {
-    std::string_view value = take_until(target, '&');
-    const auto name = protocol::decode_segment(take_until(value, '='));
-    const auto decoded = protocol::decode_segment(value);
-    if (!name || !decoded) return std::nullopt;
-    result.query[*name] = *decoded;
-  }
-  return result;
+  const std::string_view path = take_until(target, '?');
+  auto query = parse_query(target);
+  if (!query) return std::nullopt;
+  return Target{path, std::move(*query)};
 }
 
 std::optional<std::vector<std::string>> match_path(std::string_view pattern, std::string_view path) {
@@ -39,7 +31,7 @@ std::optional<std::vector<std::string>> match_path(std::string_view pattern, std
     const bool path_ends = path.find('/') == std::string_view::npos, pattern_ends = pattern.empty();
     const std::string_view found = take_until(path, '/');
     if (wanted == "{}") {
-      auto decoded = protocol::decode_segment(found);
+      auto decoded = percent_decode(found);
       if (!decoded || decoded->empty()) return std::nullopt;
       taken.push_back(std::move(*decoded));
     } else if (wanted != found) {

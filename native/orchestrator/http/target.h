@@ -1,17 +1,18 @@
 // A request's target in parts: "/plan/v1/clusters/a%2Fb?since=3".
 #pragma once
 
-#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "base/percent.h"
+
 namespace plan::orchestrator::http {
 
 struct Target {
-  std::string_view path;                     // as it was sent, without the query
-  std::map<std::string, std::string> query;  // decoded; of a name that comes twice the last
+  std::string_view path;   // as it was sent, without the query
+  Query query;
 };
 
 // Nothing when the query is not well formed.

@@ -24,7 +24,7 @@ TEST(ExchangePath, WhatIsNoExchangeIsNotFound) {
 }
 
 TEST(ExchangePath, BadEncodingsAndControlCharactersAreMalformed) {
-  for (const char* segment : {"a%", "a%4", "a%zz", "a%0A", "a%00", "%7f"}) {
+  for (const char* segment : {"a%", "a%4", "a%zz", "a%4z", "a%-1", "a%+41", "a%0A", "a%00", "%7f"}) {
     const std::string target = "/plan/v1/processes/db1/" + std::string(segment) + "/exchange";
     EXPECT_EQ(read_exchange_path(target).error().code, "malformed") << target;
   }

@@ -19,8 +19,9 @@ class ProxyChecks : public testing::Test {
 };
 
 TEST_F(ProxyChecks, AreThoseWithAName) {
-  for (const char* query : {"", "proxy", "proxy=", "myproxy=a"}) EXPECT_FALSE(parse_proxy_check(query)) << query;
-  EXPECT_EQ(parse_proxy_check("proxy=" + std::string(5000, '\x1b')).value().name, std::string(128, '?'));
+  for (const char* query : {"", "proxy", "proxy=", "myproxy=a", "proxy=\x1b"})
+    EXPECT_FALSE(parse_proxy_check(query)) << query;
+  EXPECT_EQ(parse_proxy_check("proxy=" + std::string(5000, '\xff')).value().name, std::string(128, '?'));
 }
 
 TEST_F(ProxyChecks, ShowWhereClientsGo) {

@@ -2,23 +2,23 @@
 
 #include <algorithm>
 
+#include "base/percent.h"
+
 namespace plan::watch {
 namespace {
 
 // HAProxy writes "-" for a variable without a value.
-std::string query_value(std::string_view query, const std::string& name) {
+std::string query_value(const Query& query, const std::string& name) {
   constexpr std::size_t kMaxLength = 128;
-  const std::string all = "&" + std::string(query) + "&";
-  const auto found = all.find("&" + name + "=");
-  if (found == std::string::npos) return "";
-  const auto begin = found + name.size() + 2;
-  const std::string value = all.substr(begin, std::min(all.find_first_of("&\"\\", begin) - begin, kMaxLength));
-  return value == "-" ? "" : printable(value);
+  const auto found = query.find(name);
+  if (found == query.end() || found->second == "-") return "";
+  return printable(found->second.substr(0, std::min(found->second.find_first_of("\"\\"), kMaxLength)));
 }
 
 }  // namespace
 
-std::optional<ProxyCheck> parse_proxy_check(std::string_view query) {
+std::optional<ProxyCheck> parse_proxy_check(std::string_view text) {
+  const Query query = parse_query(text).value_or(Query());
   ProxyCheck check{query_value(query, "proxy")};
   if (check.name.empty()) return std::nullopt;
   check.member = query_value(query, "member");
