@@ -71,6 +71,10 @@ add_library(plan_boost INTERFACE)
 target_include_directories(plan_boost SYSTEM INTERFACE ${Boost_INCLUDE_DIRS})
 target_compile_definitions(plan_boost INTERFACE BOOST_JSON_STATIC_LINK BOOST_ALL_NO_LIB)
 
+find_path(CLI11_INCLUDE_DIR CLI/CLI.hpp REQUIRED)
+add_library(plan_cli11 INTERFACE)
+target_include_directories(plan_cli11 SYSTEM INTERFACE ${CLI11_INCLUDE_DIR})
+
 function(plan_layer name)
   cmake_parse_arguments(ARG "" "" "SOURCES;DEPENDS;SYSTEM" ${ARGN})
   add_library(plan_${name} STATIC ${ARG_SOURCES})

@@ -1,13 +1,12 @@
 # What bench/orchestrator measures with: the clients of a real daemon.
 find_package(OpenSSL REQUIRED)
-find_path(CLI11_INCLUDE_DIR CLI/CLI.hpp REQUIRED)
 plan_executable(plan-load
   SOURCES load/main.cc load/certificates.cc load/clients.cc load/daemon.cc load/growth.cc load/ledger.cc load/process.cc
           load/restarts.cc load/soak.cc load/soak_desk.cc load/soak_member.cc ../tests/orchestrator/desk.cc
           ../tests/orchestrator/sign_admission.cc ../tests/transport/certificates.cc
   DEPENDS orchestrator_http agent protocol engine base
   SYSTEM OpenSSL::SSL OpenSSL::Crypto)
-target_include_directories(plan-load SYSTEM PRIVATE ${CLI11_INCLUDE_DIR})
+target_link_libraries(plan-load PRIVATE plan_cli11)
 add_dependencies(plan-load plan-orchestrator)
 
 # The service on its store without a socket.

@@ -72,7 +72,8 @@ plan_layer(orchestrator_daemon
 
 plan_program(plan-orchestrator
   SOURCES main.cc
-  DEPENDS orchestrator_daemon)
+  DEPENDS orchestrator_daemon
+  SYSTEM plan_cli11)
 
 foreach(target plan_orchestrator_http plan_orchestrator_daemon plan-orchestrator)
   target_compile_definitions(${target} PRIVATE PLAN_VERSION="${PROJECT_VERSION}")

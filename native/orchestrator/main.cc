@@ -1,9 +1,10 @@
 // plan-orchestrator: the command line of the daemon.
 #include <csignal>
 #include <iostream>
+#include <optional>
 #include <string>
-#include <string_view>
-#include <vector>
+
+#include <CLI/CLI.hpp>
 
 #include "base/openssl.h"
 #include "orchestrator/commands/backup.h"
@@ -16,25 +17,6 @@ namespace {
 constexpr int kFailed = 1;
 constexpr int kWrongUse = 2;   // of the command line or the configuration: starting it again would not help
 
-constexpr std::string_view kUsage =
-    "Usage: plan-orchestrator [--config FILE] [--check-config]\n"
-    "       plan-orchestrator [--config FILE] backup [--force] FILE\n"
-    "       plan-orchestrator [--config FILE] restore [--force] FILE\n"
-    "       plan-orchestrator [--config FILE] move-store [--force] postgresql|sqlite\n"
-    "\n"
-    "Runs the plans of the declared clusters and exchanges messages with their members.\n"
-    "\n"
-    "  backup FILE      copy the store to FILE; with SQLite the daemon must be running; --force overwrites FILE\n"
-    "  restore FILE     replace the store with the backup in FILE; with SQLite the daemon must be stopped\n"
-    "  move-store KIND  move the store to PostgreSQL or to SQLite, and close the other one\n"
-    "\n"
-    "  --config FILE    configuration (default: /etc/plan-orchestrator/orchestrator.yaml)\n"
-    "  --check-config   validate the configuration, certificates and declared clusters, and exit\n"
-    "  --version        print the version and exit\n"
-    "  --help           print this help and exit\n"
-    "\n"
-    "SIGHUP reloads configuration, certificates and clusters; SIGTERM stops the daemon. See plan-orchestrator(8).\n";
-
 struct Arguments {
   std::string config = "/etc/plan-orchestrator/orchestrator.yaml";
   bool check = false;
@@ -43,9 +25,31 @@ struct Arguments {
   std::string operand;   // a file, or a kind of store
 };
 
-int wrong_use(const std::string& what) {
-  std::cerr << "plan-orchestrator: " << what << "\nTry 'plan-orchestrator --help'.\n";
-  return kWrongUse;
+// Returns the exit code if the program is to end: after --help, --version or a mistake.
+std::optional<int> parse(int argc, char** argv, Arguments& arguments) {
+  CLI::App app("Runs the plans of the declared clusters and exchanges messages with their members.", "plan-orchestrator");
+  app.set_version_flag("--version", "plan-orchestrator " + std::string(plan::orchestrator::kVersion));
+  app.footer("SIGHUP reloads configuration, certificates and clusters; SIGTERM stops the daemon. See plan-orchestrator(8).");
+  app.fallthrough()->require_subcommand(0, 1);
+  app.add_option("--config", arguments.config, "Configuration (default: " + arguments.config + ")")->option_text("FILE")->take_last();
+  auto* check = app.add_flag("--check-config", arguments.check, "Validate the configuration, certificates and declared clusters, and exit");
+  const auto add_command = [&](const std::string& name, const std::string& about, const std::string& operand, const std::string& force) {
+    auto* command = app.add_subcommand(name, about)->excludes(check)->callback([&arguments, name] { arguments.command = name; });
+    command->add_flag("--force", arguments.force, force);
+    return command->add_option(operand, arguments.operand)->required();
+  };
+  add_command("backup", "Copy the store to a file; with SQLite the daemon must be running", "FILE", "Overwrite FILE");
+  add_command("restore", "Replace the store with a backup; with SQLite the daemon must be stopped", "FILE",
+              "Also replace a store in PostgreSQL that was moved away");
+  add_command("move-store", "Move the store to PostgreSQL or to SQLite, and close the other one", "KIND",
+              "Replace another store in PostgreSQL, or move a closed one; counts as a restore")
+      ->check(CLI::IsMember({"postgresql", "sqlite"}));
+  try {
+    app.parse(argc, argv);
+  } catch (const CLI::ParseError& problem) {
+    return app.exit(problem) == 0 ? 0 : kWrongUse;
+  }
+  return std::nullopt;
 }
 
 int run(const Arguments& arguments) {
@@ -85,38 +89,6 @@ int main(int argc, char** argv) {
   std::signal(SIGPIPE, SIG_IGN);
   std::signal(SIGHUP, SIG_IGN);   // until the daemon is up: it reads everything anyway
   Arguments arguments;
-  const std::vector<std::string_view> words(argv + 1, argv + argc);
-  for (std::size_t i = 0; i < words.size(); ++i) {
-    const std::string_view word = words[i];
-    if (word == "--help" || word == "-h") {
-      std::cout << kUsage;
-      return 0;
-    }
-    if (word == "--version") {
-      std::cout << "plan-orchestrator " << plan::orchestrator::kVersion << '\n';
-      return 0;
-    }
-    if (word == "--check-config") {
-      arguments.check = true;
-    } else if (word.starts_with("--config=")) {
-      arguments.config = word.substr(9);
-    } else if (word == "--config") {
-      if (++i == words.size()) return wrong_use("--config needs a file");
-      arguments.config = words[i];
-    } else if (word == "--force") {
-      arguments.force = true;
-    } else if (arguments.command.empty() && (word == "backup" || word == "restore" || word == "move-store")) {
-      arguments.command = word;
-    } else if (!arguments.command.empty() && arguments.operand.empty() && !word.starts_with('-')) {
-      arguments.operand = word;
-    } else {
-      return wrong_use("unknown argument '" + std::string(word) + "'");
-    }
-  }
-  if (arguments.command.empty()) return arguments.force ? wrong_use("--force is valid only with a command") : run(arguments);
-  if (arguments.command == "move-store" && arguments.operand != "postgresql" && arguments.operand != "sqlite") {
-    return wrong_use("move-store needs 'postgresql' or 'sqlite'");
-  }
-  if (arguments.operand.empty()) return wrong_use(arguments.command + " needs a file");
-  return copy_store(arguments);
+  if (const auto code = parse(argc, argv, arguments)) return *code;
+  return arguments.command.empty() ? run(arguments) : copy_store(arguments);
 }

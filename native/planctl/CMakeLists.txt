@@ -6,8 +6,6 @@ plan_apart(fmt.cc test.cc)
 plan_apart(tokens.cc verify.cc)
 plan_apart(orchestrator.cc)
 
-find_path(CLI11_INCLUDE_DIR CLI/CLI.hpp REQUIRED)
-
 file(GLOB diagnostic_pages CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/docs/diagnostics/P*.md)
 add_custom_command(
   OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/pages.cc
@@ -21,6 +19,6 @@ plan_program(planctl
           language_server.cc loop.cc memory.cc names.cc orchestrator.cc run.cc sources.cc table.cc
           terminal.cc test.cc test_files.cc verify.cc
           tokens.cc trace_json.cc trace_text.cc ${CMAKE_CURRENT_BINARY_DIR}/pages.cc
-  DEPENDS base diagnostics zones syntax format check language_server engine trial explore protocol transport)
-target_include_directories(planctl SYSTEM PRIVATE ${CLI11_INCLUDE_DIR})
+  DEPENDS base diagnostics zones syntax format check language_server engine trial explore protocol transport
+  SYSTEM plan_cli11)
 target_compile_definitions(planctl PRIVATE PLAN_VERSION="${PROJECT_VERSION}")

@@ -38,7 +38,7 @@ plan_layer(watch
   SYSTEM ${MARIADB_STATIC} ${ZLIB_STATIC} ${SYSTEMD} OpenSSL::SSL OpenSSL::Crypto Threads::Threads dl m plan_boost)
 target_include_directories(plan_watch SYSTEM PRIVATE ${PLAN_DEPS}/libmariadb/include)
 
-plan_program(galera-watch SOURCES main.cc DEPENDS watch)
+plan_program(galera-watch SOURCES main.cc DEPENDS watch SYSTEM plan_cli11)
 target_compile_definitions(galera-watch PRIVATE PLAN_VERSION="${PROJECT_VERSION}")
 # Each agent run computes the program's checksum, so it is kept small. libstdc++ comes first: the linker would otherwise take
 # functions of std::string from the first archive that has a copy of them, with all that this object needs, which is the engine.

@@ -1,15 +1,16 @@
 // galera-watch: its command line.
 #include <malloc.h>
 
-#include <charconv>
 #include <csignal>
 #include <cstdlib>
 #include <fstream>
 #include <iostream>
+#include <limits>
+#include <optional>
 #include <string>
-#include <string_view>
 #include <thread>
-#include <vector>
+
+#include <CLI/CLI.hpp>
 
 #include "base/openssl.h"
 #include "transport/client.h"
@@ -24,40 +25,6 @@
 namespace {
 
 constexpr int kWrongUse = 2;
-
-constexpr std::string_view kUsage =
-    "Usage: galera-watch [OPTION]...\n"
-    "\n"
-    "Watches the database server of this member of a Galera cluster, keeps the orchestrator informed between agent runs,\n"
-    "and starts an agent run when the orchestrator asks for one.\n"
-    "\n"
-    "  --no-agent-runs                 only inform the orchestrator, start no agent runs\n"
-    "  --health-port PORT              answer health checks of load balancers: 200 when Synced and open to clients, else 503\n"
-    "  --health-address ADDRESS        answer them only on this IP address\n"
-    "                                  the path /writer has 200 on one member of the cluster\n"
-    "  --handover-timeout SECONDS      how long a handover may keep new clients waiting (default: 3)\n"
-    "  --available-when-donor          200 also while the member is a donor, or desynced\n"
-    "  --unavailable-when-read-only    503 while the server is read-only\n"
-    "  --reserve-writer                be the writer only while no other member can\n"
-    "  --hand-over                     before the server stops: if it is the writer, give it up to 10 seconds to hand over\n"
-    "  --await-peer                    before the server starts: wait if Galera would restore a cluster that lacks writes\n"
-    "  --probe PID                     check once whether this server serves a client: prints served, refused or unknown\n"
-    "  --gcache-end FILE               print the last seqno in the gcache of a server that has crashed, if that is known\n"
-    "  --cards DIRECTORY               where agent runs write the watcher's settings (default: /var/lib/galera-watch)\n"
-    "  --version                       print the version and exit\n"
-    "  --help                          print this help and exit\n";
-
-int wrong_use(const std::string& what) {
-  std::cerr << "galera-watch: " << what << "\nTry 'galera-watch --help'.\n";
-  return kWrongUse;
-}
-
-template <class Number>
-std::optional<Number> read_positive(std::string_view text) {
-  Number number = 0;
-  const auto [rest, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc() && rest == text.data() + text.size() && number > 0 ? std::optional(number) : std::nullopt;
-}
 
 // A small program stays small: one heap for all threads, of which the unused end is given back.
 void limit_memory() {
@@ -102,6 +69,52 @@ int run(const plan::watch::Options& options) {
   return 1;
 }
 
+struct Arguments {
+  plan::watch::Options options;
+  bool hands_over = false;
+  bool awaits_peer = false;
+  std::optional<int> probed;
+  std::optional<std::string> gcache;
+};
+
+// Returns the exit code if the program is to end: after --help, --version or a mistake.
+std::optional<int> parse(int argc, char** argv, Arguments& arguments) {
+  constexpr int kMaxInt = std::numeric_limits<int>::max();
+  auto& options = arguments.options;
+  CLI::App app("Watches the database server of this member of a Galera cluster, keeps the orchestrator informed between agent runs,\n"
+               "and starts an agent run when the orchestrator asks for one.", "galera-watch");
+  app.set_version_flag("--version", "galera-watch " PLAN_VERSION);
+  app.option_defaults()->take_last();
+  app.add_flag_callback("--no-agent-runs", [&] { options.watcher.agent_runs = false; }, "Only inform the orchestrator, start no agent runs");
+  app.add_option("--health-port", options.health_port,
+                 "Answer health checks of load balancers: 200 when Synced and open to clients, else 503.\n"
+                 "The path /writer has 200 on one member of the cluster")
+      ->option_text("PORT")->check(CLI::Range(1, 65535));
+  app.add_option("--health-address", options.health_address, "Answer them only on this IP address")->option_text("ADDRESS");
+  app.add_option_function<int>("--handover-timeout", [&](int seconds) { options.handover_timeout = std::chrono::seconds(seconds); },
+                               "How long a handover may keep new clients waiting (default: 3)")
+      ->option_text("SECONDS")->check(CLI::Range(0, kMaxInt));
+  app.add_flag("--available-when-donor", options.rules.when_donor, "200 also while the member is a donor, or desynced");
+  app.add_flag_callback("--unavailable-when-read-only", [&] { options.rules.when_read_only = false; }, "503 while the server is read-only");
+  app.add_flag("--reserve-writer", options.rules.reserve_writer, "Be the writer only while no other member can");
+  app.add_flag("--hand-over", arguments.hands_over, "Before the server stops: if it is the writer, give it up to 10 seconds to hand over");
+  app.add_flag("--await-peer", arguments.awaits_peer, "Before the server starts: wait if Galera would restore a cluster that lacks writes");
+  app.add_option("--probe", arguments.probed, "Check once whether this server serves a client: prints served, refused or unknown")
+      ->option_text("PID")->check(CLI::Range(1, kMaxInt));
+  // Bound to the optional itself, an empty FILE would count as no option, and the watcher would start.
+  app.add_option_function<std::string>("--gcache-end", [&](const std::string& file) { arguments.gcache = file; },
+                                       "Print the last seqno in the gcache of a server that has crashed, if that is known")
+      ->option_text("FILE");
+  app.add_option("--cards", options.cards, "Where agent runs write the watcher's settings (default: " + options.cards + ")")
+      ->option_text("DIRECTORY");
+  try {
+    app.parse(argc, argv);
+  } catch (const CLI::ParseError& problem) {
+    return app.exit(problem) == 0 ? 0 : kWrongUse;
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -109,58 +122,15 @@ int main(int argc, char** argv) {
   plan::initialize_openssl();
   std::signal(SIGPIPE, SIG_IGN);
   setenv("HOME", "/root", 0);   // where root's option files are
-  plan::watch::Options options;
-  std::optional<int> probed;
-  bool hands_over = false;
-  bool awaits_peer = false;
-  const std::vector<std::string_view> words(argv + 1, argv + argc);
-  for (std::size_t i = 0; i < words.size(); ++i) {
-    const std::string_view word = words[i];
-    const bool has_value = i + 1 < words.size();
-    if (word == "--help" || word == "-h") {
-      std::cout << kUsage;
-      return 0;
-    }
-    if (word == "--version") {
-      std::cout << "galera-watch " << PLAN_VERSION << '\n';
-      return 0;
-    }
-    if (word == "--gcache-end" && has_value) return print_gcache_end(std::string(words[i + 1]));
-    if (word == "--no-agent-runs") {
-      options.watcher.agent_runs = false;
-    } else if (word == "--available-when-donor") {
-      options.rules.when_donor = true;
-    } else if (word == "--unavailable-when-read-only") {
-      options.rules.when_read_only = false;
-    } else if (word == "--reserve-writer") {
-      options.rules.reserve_writer = true;
-    } else if (word == "--hand-over") {
-      hands_over = true;
-    } else if (word == "--await-peer") {
-      awaits_peer = true;
-    } else if (word == "--probe" && has_value) {
-      probed = read_positive<int>(words[++i]);
-      if (!probed) return wrong_use("'" + std::string(words[i]) + "' is not a process ID");
-    } else if (word == "--handover-timeout" && has_value) {
-      const auto seconds = words[++i] == "0" ? std::optional(0) : read_positive<int>(words[i]);
-      if (!seconds) return wrong_use("'" + std::string(words[i]) + "' is not a number of seconds");
-      options.handover_timeout = std::chrono::seconds(*seconds);
-    } else if (word == "--cards" && has_value) {
-      options.cards = words[++i];
-    } else if (word == "--health-address" && has_value) {
-      options.health_address = words[++i];
-    } else if (word == "--health-port" && has_value) {
-      options.health_port = read_positive<std::uint16_t>(words[++i]);
-      if (!options.health_port) return wrong_use("'" + std::string(words[i]) + "' is not a TCP port");
-    } else {
-      return wrong_use("unknown argument '" + std::string(word) + "', or its value is missing");
-    }
-  }
-  if (hands_over) return hand_over(options);
-  if (probed) return probe_once(*probed, options.cards);
+  Arguments arguments;
+  if (const auto code = parse(argc, argv, arguments)) return *code;
+  auto& options = arguments.options;
+  if (arguments.gcache) return print_gcache_end(*arguments.gcache);
+  if (arguments.hands_over) return hand_over(options);
+  if (arguments.probed) return probe_once(*arguments.probed, options.cards);
   options.watcher.probe = options.cards;
   options.watcher.components = options.cards + "/" + std::string(plan::watch::kComponentsFile);
-  if (awaits_peer) return await_peer(options.watcher.components);
+  if (arguments.awaits_peer) return await_peer(options.watcher.components);
   options.watcher.status = "/var/lib/galera-member/status";
   return run(options);
 }

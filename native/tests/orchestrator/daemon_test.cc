@@ -148,8 +148,14 @@ TEST_F(DaemonTest, TheCommandLine) {
   EXPECT_THAT(version.rest(), HasSubstr("plan-orchestrator 0."));
   EXPECT_EQ(version.end(0), 0);
   Child wrong({"--confg"}, "");
-  EXPECT_THAT(wrong.rest(), HasSubstr("unknown argument '--confg'"));
+  EXPECT_THAT(wrong.rest(), HasSubstr("not expected: --confg"));
   EXPECT_EQ(wrong.end(0), 2);
+  for (const auto& words : std::vector<std::vector<std::string>>{
+           {"--force"}, {"backup"}, {"move-store", "mysql"}, {"--check-config", "restore", "file"}}) {
+    Child child(words, "");
+    EXPECT_THAT(child.rest(), HasSubstr("Run with --help")) << words.front();
+    EXPECT_EQ(child.end(0), 2) << words.front();
+  }
 }
 
 TEST_F(DaemonTest, S19_ABackupIsMadeWhileItRunsAndRestoredAboveEveryEpochWhileItIsStopped) {
