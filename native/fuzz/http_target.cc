@@ -19,11 +19,11 @@ bool ended(const RequestReader& reader) {
   return reader.state() == RequestReader::State::complete || reader.state() == RequestReader::State::refused;
 }
 
-// What was accepted keeps every limit, and holds nothing that another reader could understand in another way.
+// What was accepted keeps every limit, and its method and target are safe to quote.
 void expect_strict(RequestReader& reader) {
   const auto& head = reader.head();
   PLAN_ASSERT(head.content_length <= kLimits.body_bytes && reader.body().size() == head.content_length);
-  PLAN_ASSERT(!head.method.empty() && head.target.starts_with('/') && head.target.size() <= kLimits.target_bytes);
+  PLAN_ASSERT(!head.method.empty() && !head.target.empty() && head.target.size() <= kLimits.target_bytes);
   for (const char c : head.method + head.target) PLAN_ASSERT(c > 0x20 && c < 0x7f);
 }
 
@@ -38,6 +38,7 @@ void fuzz_http(std::string_view input) {
   for (; at < input.size() && !ended(pieces); ++at) pieces.feed(input.substr(at, 1));
   if (pieces.state() == RequestReader::State::complete) {
     expect_strict(pieces);
+    PLAN_ASSERT(at - pieces.body().size() <= kLimits.header_bytes);
     const bool more = at < input.size();
     PLAN_ASSERT(whole.state() == (more ? RequestReader::State::refused : RequestReader::State::complete));
     if (!more) {

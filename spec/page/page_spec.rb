@@ -289,7 +289,7 @@ RSpec.describe 'the page of the orchestrator' do
   it 'is loaded anew from an upgraded orchestrator' do
     visit Clusters.healthy
     browser.run('window.old = true')
-    fake.name = 'plan-orchestrator/9.9.9'
+    fake.version = '9.9.9'
     browser.await('a new page') { !browser.run('return window.old') }
     browser.await('an answer') { browser.text('#connection') == 'up to date' }
   end

@@ -17,6 +17,7 @@ class FakeOrchestrator
     @revision = 0
     @clusters = []
     @events = {}
+    @version = '1.0.0'
     @port = 0
     start
   end
@@ -30,9 +31,8 @@ class FakeOrchestrator
     end
   end
 
-  # What it is called in answers, with its version.
-  def name=(name)
-    change { @server.config[:ServerSoftware] = name }
+  def version=(version)
+    change { @version = version }
   end
 
   # Answers that status with an error.
@@ -77,6 +77,7 @@ class FakeOrchestrator
     response['Content-Type'] = 'application/json'
     body = request.path.end_with?('/timeline') ? timeline(request.unparsed_uri) : overview(request.query)
     response.status, body = refused if @refusal
+    response['Plan-Version'] = @version
     response.body = JSON.generate(body)
   end
 

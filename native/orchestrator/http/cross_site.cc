@@ -4,6 +4,7 @@
 
 #include <arpa/inet.h>
 
+#include "base/printable.h"
 #include "types/text.h"
 
 namespace plan::orchestrator::http {
@@ -51,7 +52,7 @@ std::optional<Error> check_local_host(const RequestHead& head, std::string_view 
   const std::string name = name_of(head.host);
   const bool localhost = name == "localhost" || name == "localhost.localdomain" || name.ends_with(".localhost");
   if (localhost || name == own_certname || is_ip_address(name)) return std::nullopt;
-  return Error{"forbidden", "this listener does not serve the host '" + head.host + "'",
+  return Error{"forbidden", "this listener does not serve the host '" + printable(head.host) + "'",
                "Use localhost or an IP address in the URL. A reverse proxy must send one of these as Host."};
 }
 

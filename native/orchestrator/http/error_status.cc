@@ -9,11 +9,9 @@ namespace plan::orchestrator::http {
 
 namespace {
 
-constexpr std::array<std::pair<std::string_view, Failure>, 29> kCodes = {{
+constexpr std::array<std::pair<std::string_view, Failure>, 27> kCodes = {{
     {"malformed", Failure::malformed},
-    {"unsupported_version", Failure::unsupported_version},
     {"target_too_long", Failure::target_too_long},
-    {"unsupported_expectation", Failure::unsupported_expectation},
     {"unsupported_protocol", Failure::unsupported_protocol},
     {"unsupported_media_type", Failure::unsupported_media_type},
     {"too_large", Failure::too_large},
@@ -73,14 +71,12 @@ unsigned status_of(Failure failure) {
     case Failure::too_large: return 413;
     case Failure::target_too_long: return 414;
     case Failure::unsupported_media_type: return 415;
-    case Failure::unsupported_expectation: return 417;
     case Failure::header_too_large: return 431;
     case Failure::internal: return 500;
     case Failure::overloaded:
     case Failure::store_full:
     case Failure::standby:
     case Failure::stopping: return 503;
-    case Failure::unsupported_version: return 505;
   }
   PLAN_ASSERT(false);
   return 500;

@@ -7,7 +7,7 @@
 namespace plan::orchestrator::http {
 
 enum class Failure : std::uint8_t {
-  malformed, unsupported_protocol, unsupported_version, unsupported_expectation, too_large, header_too_large,
+  malformed, unsupported_protocol, too_large, header_too_large,
   target_too_long, timeout, forbidden, wrong_certname, not_admitted, admission_refused, released, not_found,
   method_not_allowed, unknown_cluster, stale_incarnation, sequence_gap, conflict, not_retryable, unknown_input, not_taken,
   refused, overloaded, store_full, stopping, standby, unsupported_media_type, internal,

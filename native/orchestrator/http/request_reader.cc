@@ -1,164 +1,87 @@
 #include "orchestrator/http/request_reader.h"
 
 #include <algorithm>
-#include <array>
-#include <charconv>
+#include <stdexcept>
 #include <utility>
+
+#include <boost/beast/http/empty_body.hpp>
+#include <boost/beast/http/parser.hpp>
 
 namespace plan::orchestrator::http {
 
 namespace {
 
-constexpr std::string_view kLineEnd = "\r\n";
-constexpr std::size_t kBodyReserve = 64 * 1024;   // more is got when it comes, not when it is promised
+using HeadParser = boost::beast::http::request_parser<boost::beast::http::empty_body>;
+using boost::beast::http::field;
 
-Error malformed(std::string what) { return {"malformed", "invalid HTTP request: " + std::move(what)}; }
+constexpr std::size_t kBodyReserve = 64 * 1024;  // a larger body gets its memory as it arrives
 
-bool is_token_character(char c) {
-  constexpr std::string_view kOthers = "!#$%&'*+-.^_`|~";
-  return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') ||
-         kOthers.find(c) != std::string_view::npos;
-}
-bool is_token(std::string_view text) {
-  return !text.empty() && std::all_of(text.begin(), text.end(), is_token_character);
-}
-bool is_visible(char c) { return c > 0x20 && c < 0x7f; }
-bool is_field_character(char c) { return is_visible(c) || c == ' ' || c == '\t' || static_cast<unsigned char>(c) >= 0x80; }
+Error malformed(const std::string& what) { return {"malformed", "invalid HTTP request: " + what}; }
 
-char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
-bool same_word(std::string_view a, std::string_view b) {
-  return std::equal(a.begin(), a.end(), b.begin(), b.end(), [](char x, char y) { return lower(x) == lower(y); });
+Error over_limit(const char* code, const std::string& what, std::size_t bytes) {
+  return {code, what + " is larger than " + std::to_string(bytes) + " bytes"};
 }
 
-std::string_view trimmed(std::string_view text) {
-  const auto begin = text.find_first_not_of(" \t");
-  if (begin == std::string_view::npos) return {};
-  return text.substr(begin, text.find_last_not_of(" \t") - begin + 1);
+// A bare LF counts too, so that Beast refuses such a request at once and its client does not wait for the deadline.
+bool has_empty_line(std::string_view text) {
+  return text.find("\n\r\n") != std::string_view::npos || text.find("\n\n") != std::string_view::npos;
 }
 
-// METHOD SP target SP HTTP/1.1, and nothing else.
-std::optional<Error> read_request_line(std::string_view line, const RequestLimits& limits, RequestHead& head) {
-  const auto first = line.find(' ');
-  const auto last = line.rfind(' ');
-  if (first == std::string_view::npos || first == last) return malformed("its first line is not METHOD target HTTP/1.1");
-  const auto method = line.substr(0, first);
-  const auto target = line.substr(first + 1, last - first - 1);
-  const auto version = line.substr(last + 1);
-  if (!is_token(method)) return malformed("its method is invalid");
-  if (version != "HTTP/1.1") {
-    if (version.starts_with("HTTP/")) return Error{"unsupported_version", "only HTTP/1.1 is supported"};
-    return malformed("its version is not HTTP/1.1");
+// Returns the size of the head with which `text` begins.
+Result<std::size_t> parse_head(HeadParser& parser, std::string_view text, const RequestLimits& limits) {
+  parser.header_limit(static_cast<std::uint32_t>(limits.header_bytes));
+  parser.body_limit(limits.body_bytes);
+  boost::system::error_code failed;
+  try {
+    const std::size_t size = parser.put(boost::asio::buffer(text), failed);
+    if (!failed) return size;
+  } catch (const std::length_error&) {  // Beast throws for a field of 64 KiB, which a large header_bytes admits
+    return Error{"header_too_large", "a header field has 64 KiB or more"};
   }
-  if (target.size() > limits.target_bytes) {
-    return Error{"target_too_long", "the target is longer than " + std::to_string(limits.target_bytes) + " bytes"};
+  if (failed == boost::beast::http::error::body_limit) return over_limit("too_large", "the body", limits.body_bytes);
+  return malformed(failed.message());
+}
+
+// What Beast accepts and the daemon must not.
+std::optional<Error> check_head(const HeadParser::value_type& request, const RequestLimits& limits) {
+  if (request.target().size() > limits.target_bytes) {
+    return over_limit("target_too_long", "the target", limits.target_bytes);
   }
-  const bool plain = target.starts_with('/') && std::all_of(target.begin(), target.end(), is_visible) &&
-                     target.find_first_of("#\\") == std::string_view::npos;
-  if (!plain) return malformed("its target is not a valid path");
-  head.method = method;
-  head.target = target;
+  if (std::cmp_greater(std::distance(request.begin(), request.end()), limits.header_fields)) {
+    return Error{"header_too_large", "the header has too many fields"};
+  }
+  // Beast has no limit for chunk extensions, and takes a Content-Length that follows "Transfer-Encoding: gzip".
+  if (request.count(field::transfer_encoding) > 0) return malformed("Transfer-Encoding is not supported");
+  // The checks in cross_site.h need one value of each.
+  if (request.count(field::host) != 1) return malformed("it needs exactly one Host header");
+  if (request.count(field::origin) > 1) return malformed("it has two Origin headers");
+  // Error messages quote the target in JSON, which must be valid UTF-8.
+  if (std::ranges::any_of(request.target(), [](unsigned char c) { return c > 0x7f; })) {
+    return malformed("its target is not percent-encoded");
+  }
   return std::nullopt;
 }
 
-// Digits alone: "+5", "5, 5" and "0x5" are read in more than one way out there.
-std::optional<Error> read_content_length(std::string_view value, const RequestLimits& limits, RequestHead& head) {
-  std::uint64_t length = 0;
-  const auto [end, failed] = std::from_chars(value.data(), value.data() + value.size(), length);
-  const bool digits = !value.empty() && std::all_of(value.begin(), value.end(), [](char c) { return c >= '0' && c <= '9'; });
-  if (!digits) return malformed("its Content-Length is not a number");
-  if (failed != std::errc() || end != value.data() + value.size() || length > limits.body_bytes) {
-    return Error{"too_large", "the body is larger than " + std::to_string(limits.body_bytes) + " bytes"};
+RequestHead head_of(const HeadParser& parser) {
+  const auto& request = parser.get();
+  RequestHead head;
+  head.method = request.method_string();
+  head.target = request.target();
+  head.host = request[field::host];
+  for (const auto& one : request) {
+    if (one.name() == field::origin) head.origin = one.value();
+    // A script may repeat it, as curl does with two -H. The last one counts.
+    if (one.name() == field::content_type) head.content_type = one.value();
   }
-  head.content_length = static_cast<std::size_t>(length);
-  return std::nullopt;
-}
-
-void read_connection(std::string_view value, RequestHead& head) {
-  while (!value.empty()) {
-    const auto comma = value.find(',');
-    if (same_word(trimmed(value.substr(0, comma)), "close")) head.keep_alive = false;
-    value = comma == std::string_view::npos ? std::string_view() : value.substr(comma + 1);
-  }
-}
-
-bool is_host(std::string_view value) {
-  return !value.empty() && std::all_of(value.begin(), value.end(), [](char c) {
-    return is_visible(c) && std::string_view("/\\@,#?\"<>").find(c) == std::string_view::npos;
-  });
-}
-
-// What may stand there once, and whether it did.
-struct Seen {
-  bool host = false, content_length = false, expect = false;
-};
-
-std::optional<Error> read_field(std::string_view line, const RequestLimits& limits, Seen& seen, RequestHead& head) {
-  const auto colon = line.find(':');
-  // A name that is no word: a space before the colon, or the second line of a folded field.
-  if (colon == std::string_view::npos || !is_token(line.substr(0, colon))) return malformed("a header field has an invalid name");
-  const auto name = line.substr(0, colon);
-  const auto value = trimmed(line.substr(colon + 1));
-  if (!std::all_of(value.begin(), value.end(), is_field_character)) return malformed("a header field contains a control character");
-  if (same_word(name, "Transfer-Encoding")) return malformed("Transfer-Encoding is not supported");
-  if (same_word(name, "Host")) {
-    if (std::exchange(seen.host, true)) return malformed("it has two Host headers");
-    head.host = value;
-    return is_host(value) ? std::nullopt : std::optional(malformed("its Host header is invalid"));
-  }
-  if (same_word(name, "Content-Length")) {
-    if (std::exchange(seen.content_length, true)) return malformed("it has two Content-Length headers");
-    return read_content_length(value, limits, head);
-  }
-  if (same_word(name, "Origin")) {
-    if (head.origin) return malformed("it has two Origin headers");
-    head.origin = value;
-  }
-  // A script may repeat it, as curl does with two -H. The last one counts.
-  if (same_word(name, "Content-Type")) head.content_type = value;
-  if (same_word(name, "Expect")) {
-    if (std::exchange(seen.expect, true)) return malformed("it has two Expect headers");
-    if (!same_word(value, "100-continue")) return Error{"unsupported_expectation", "the Expect header supports only 100-continue"};
-    head.expects_continue = true;
-  }
-  if (same_word(name, "Connection")) read_connection(value, head);
-  return std::nullopt;
-}
-
-// Where the head ends (behind its empty line), from `from` on; nothing when it does not. A line that ends otherwise than
-// by CR LF is found before the end: who waits for it would wait for ever.
-struct HeadEnd {
-  std::optional<std::size_t> at;
-  bool bare = false;   // a CR or LF that stands alone
-};
-HeadEnd find_head_end(std::string_view text, std::size_t from) {
-  for (std::size_t i = from; i < text.size(); ++i) {
-    const bool after_cr = i > 0 && text[i - 1] == '\r';
-    if ((text[i] == '\n') != after_cr) return {std::nullopt, true};
-    if (text[i] == '\n' && (i == 1 || (i >= 3 && text[i - 2] == '\n'))) return {i + 1, false};
-  }
-  return {};
+  head.content_length = parser.content_length().value_or(0);
+  // A client of HTTP/1.0 gets one answer, and no interim one.
+  const bool http11 = request.version() == 11;
+  head.keep_alive = http11 && parser.keep_alive();
+  head.expects_continue = http11 && boost::beast::iequals(request[field::expect], "100-continue");
+  return head;
 }
 
 }  // namespace
-
-Result<RequestHead> read_head(std::string_view text, const RequestLimits& limits) {
-  RequestHead head;
-  Seen seen;
-  std::size_t lines = 0;
-  while (!text.starts_with(kLineEnd)) {
-    const auto end = text.find(kLineEnd);
-    if (end == std::string_view::npos) return malformed("its header is incomplete");
-    const auto line = text.substr(0, end);
-    text.remove_prefix(end + kLineEnd.size());
-    if (lines > limits.header_fields) return Error{"header_too_large", "the header has too many fields"};
-    auto wrong = lines == 0 ? read_request_line(line, limits, head) : read_field(line, limits, seen, head);
-    if (wrong) return std::move(*wrong);
-    ++lines;
-  }
-  if (lines == 0) return malformed("it begins with an empty line");
-  if (!seen.host) return malformed("it has no Host header");
-  return head;
-}
 
 RequestReader::State RequestReader::feed(std::string_view bytes) {
   PLAN_ASSERT(state_ != State::complete && state_ != State::refused);
@@ -167,30 +90,33 @@ RequestReader::State RequestReader::feed(std::string_view bytes) {
   return bytes_.empty() ? State::empty : feed_head();
 }
 
+// Beast gets the head in one piece. Its header_limit starts again with each call and after the request line, so it
+// would depend on how the bytes arrive.
 RequestReader::State RequestReader::feed_head() {
-  state_ = State::head;
-  const auto end = find_head_end(bytes_, looked_at_);
-  // A limit that depends on how the bytes were cut into pieces would be none.
-  if (end.at.value_or(bytes_.size()) > limits_->header_bytes) {
-    return refuse({"header_too_large", "the header is larger than " + std::to_string(limits_->header_bytes) + " bytes"});
+  const std::string_view allowed(bytes_.data(), std::min(bytes_.size(), limits_->header_bytes));
+  if (!has_empty_line(allowed.substr(searched_))) {
+    if (allowed.size() == limits_->header_bytes) {
+      return refuse(over_limit("header_too_large", "the header", limits_->header_bytes));
+    }
+    searched_ = std::max<std::size_t>(allowed.size(), 2) - 2;
+    return state_ = State::head;
   }
-  if (end.bare) return refuse(malformed("a line does not end with CR LF"));
-  if (!end.at) {
-    looked_at_ = bytes_.size();
-    return state_;
-  }
-  auto head = read_head(std::string_view(bytes_).substr(0, *end.at), *limits_);
-  if (!head) return refuse(head.error());
-  head_ = std::move(head).value();
+  HeadParser parser;
+  const auto size = parse_head(parser, allowed, *limits_);
+  if (!size) return refuse(size.error());
+  if (auto wrong = check_head(parser.get(), *limits_)) return refuse(std::move(*wrong));
+  head_ = head_of(parser);
   std::string body;
   body.reserve(std::min(head_.content_length, kBodyReserve));
-  body.append(bytes_, *end.at);
+  body.append(bytes_, *size);
   bytes_ = std::move(body);
   return state_ = feed_body();
 }
 
 RequestReader::State RequestReader::feed_body() {
-  if (bytes_.size() > head_.content_length) return refuse(malformed("data follows the request; pipelined requests are not supported"));
+  if (bytes_.size() > head_.content_length) {
+    return refuse(malformed("data follows the request; pipelined requests are not supported"));
+  }
   return bytes_.size() == head_.content_length ? State::complete : State::body;
 }
 

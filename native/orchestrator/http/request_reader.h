@@ -1,5 +1,5 @@
-// One HTTP/1.1 request out of bytes, as strictly as a server may: what two readers could understand in two ways is
-// refused. No I/O. Only this is read: one request, no body but one of Content-Length, nothing behind it.
+// Collects one request from the bytes of a connection; Boost.Beast parses its head. No I/O. A body needs a
+// Content-Length, and nothing may follow the request before it is answered.
 #pragma once
 
 #include <cstdint>
@@ -14,35 +14,31 @@ namespace plan::orchestrator::http {
 
 struct RequestHead {
   std::string method;
-  std::string target;                // origin form: a path, and a query if there is one
+  std::string target;  // ASCII, not decoded
   std::string host;
   std::optional<std::string> origin;
-  std::string content_type;          // empty if there is none
+  std::string content_type;  // empty if there is none
   std::size_t content_length = 0;
   bool keep_alive = true;
   bool expects_continue = false;
 };
-
-// `text` is the request line and the fields, with the empty line that ends them. Error codes: malformed, and those of
-// the limits.
-[[nodiscard]] Result<RequestHead> read_head(std::string_view text, const RequestLimits& limits);
 
 class RequestReader {
  public:
   explicit RequestReader(const RequestLimits& limits) : limits_(&limits) {}
 
   enum class State : std::uint8_t {
-    empty,      // nothing came yet
-    head,       // a part of the head is there
-    body,       // the head is there, and a part of the body
+    empty,  // nothing came yet
+    head,   // a part of the head is there
+    body,   // the head is there, and a part of the body
     complete,
-    refused,    // for ever: nobody knows where a next request would begin
+    refused,  // for ever: nobody knows where a next request would begin
   };
-  State feed(std::string_view bytes);   // not when complete or refused
+  State feed(std::string_view bytes);  // not when complete or refused
 
   [[nodiscard]] State state() const { return state_; }
-  [[nodiscard]] RequestHead& head() { return head_; }           // from State::body on
-  [[nodiscard]] std::string& body() { return bytes_; }          // likewise
+  [[nodiscard]] RequestHead& head() { return head_; }   // from State::body on
+  [[nodiscard]] std::string& body() { return bytes_; }  // likewise
   [[nodiscard]] const Error& refusal() const { return refusal_; }
 
  private:
@@ -52,8 +48,8 @@ class RequestReader {
 
   const RequestLimits* limits_;
   State state_ = State::empty;
-  std::string bytes_;                // of the head, then of the body
-  std::size_t looked_at_ = 0;        // how far there is no end of the head
+  std::string bytes_;         // of the head, then of the body
+  std::size_t searched_ = 0;  // the head's end is not before this offset
   RequestHead head_;
   Error refusal_;
 };

@@ -55,7 +55,7 @@ async function call(path, patience) {
   try {
     const answer = await fetch(path, { cache: 'no-store', signal: control.signal });
     const said = await answer.json().catch(() => null);
-    if (answer.ok && said) return { said, server: answer.headers.get('Server') };
+    if (answer.ok && said) return { said, version: answer.headers.get('Plan-Version') };
     const { message = `HTTP status ${answer.status} (the response is not from the orchestrator)`, help } = said?.error ?? {};
     throw new Refusal(help ? `${message}. ${help}` : `${message}.`);
   } finally {
@@ -94,8 +94,8 @@ export async function follow(news, lost) {
       if (failures > 1 || refused || why.name === 'AbortError') lost(why);
     });
     if (answer) {
-      if (version !== null && answer.server !== version) location.reload(); // an upgraded orchestrator has another page
-      version = answer.server;
+      if (version !== null && answer.version !== version) location.reload(); // an upgraded orchestrator has another page
+      version = answer.version;
       failures = 0;
       refused = false;
       revision = answer.said.revision;
