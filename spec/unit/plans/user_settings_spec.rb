@@ -168,6 +168,11 @@ RSpec.describe 'the settings of a user in the configuration file' do
     expect(made.first[:restart]).not_to include('write_through')
   end
 
+  it 'lacks the applier threads that release 0.5.0 has stored with the sizes' do
+    made = plan({}, sizes: { 'innodb_log_file_size' => '4', 'wsrep_slave_threads' => '2' })
+    expect(made[:resource]['content'].scan(/^loose_\w+/)).to eq(['loose_innodb_log_file_size'])
+  end
+
   it "has the machine's sizes unless the user sets others, without a restart" do
     own = { 'galera' => { 'innodb_log_file_size' => 1 } }
     made = plan(own, sizes: { 'innodb_log_file_size' => '4' })
