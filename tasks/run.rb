@@ -10,8 +10,6 @@ class GaleraTask
   GET_MODULE = "Run the task on the orchestrator's host, after 'puppet agent -t' there."
   RESTORE_OPTIONS = %w[timeout title from backup until until_seqno latest skip cancel].freeze
   COPY_OPTIONS = %w[backup until until_seqno latest skip directory remove].freeze
-  # Before release 0.4.0 these commands ignore the option `noop`, and act without a confirmation.
-  UNCONFIRMED = %i[backup compare copy_store restore_copy emergency_start emergency_join].freeze
   TASKS = {
     'status' => -> { status },
     'members' => -> { members },
@@ -91,7 +89,7 @@ class GaleraTask
   end
 
   def backups
-    given = options('from', 'adopt', 'rehearse', *('verify' unless ignores_noop?))
+    given = options('from', 'adopt', 'rehearse', 'verify')
     invoke(:backups, [*@parameters['title']], given.merge(@apply ? { yes: true } : {}))
   end
 
@@ -198,12 +196,10 @@ class GaleraTask
     end
   end
 
+  # An old command may lack options, or act in spite of --noop.
+  # Until 0.10.0: the library of 0.8.0 does not name its release, but it is the first with this constant.
   def too_old?(action)
-    !face.action?(:stop) || !face.action?(action) || (ignores_noop? && UNCONFIRMED.include?(action))
-  end
-
-  def ignores_noop?
-    @parameters['_noop'] && face.singleton_class.ancestors.none? { |one| one.name == 'PuppetX::Plan::NoopActions' }
+    !face.action?(action) || !defined?(PuppetX::Galera::Cli::LastRun)
   end
 
   # Over SSH with a tty, standard error would be mixed into the JSON.
@@ -219,7 +215,7 @@ class GaleraTask
     case error.cause
     when PuppetX::Plan::Operator::NotTaken then error.cause.code == 'malformed' ? 'invalid-input' : 'refused'
     when PuppetX::Plan::Operator::UnknownCluster then 'unknown-cluster'
-    else error.message.start_with?('Refused: ') ? 'refused' : 'unavailable' # the target's module may be 0.3.0
+    else 'unavailable'
     end
   end
 

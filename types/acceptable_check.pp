@@ -7,7 +7,7 @@ type Galera::Acceptable_check = Enum[
   'clients_refused', 'clients_unproven', 'cluster_too_small', 'cluster_went_back', 'comparison_due',
   'comparison_failed', 'connections_full', 'disk_full', 'disk_low', 'disk_slow', 'event_on_none', 'event_on_several',
   'expiry_failed', 'gcache_small', 'handover_waits', 'health_port_failing', 'hosts_can_be_blocked', 'kept_copy',
-  'keys_unsupported', 'member_behind', 'member_crashes', 'member_desynced', 'member_disabled', 'member_not_balanced',
+  'member_too_old', 'member_behind', 'member_crashes', 'member_desynced', 'member_disabled', 'member_not_balanced',
   'member_withdrawn', 'mixed_releases', 'no_backup', 'no_health_port_available', 'no_member_proven', 'no_watcher',
   'no_writer', 'old_keys_trusted', 'ports', 'primary_keys', 'proxy_fallback', 'proxy_full', 'proxy_silent',
   'proxy_without_writer', 'puppet_key', 'queries_rejected', 'rehearsal_error', 'rehearsal_failed', 'rehearsal_overdue',

@@ -8,7 +8,7 @@
 # `void_lines`: see `Galera::Emergency`. `emergency_starts`: the positions of those that were taken over, by id.
 # `given_up`: members, by certname, whose data with that state UUID may be replaced.
 # `shared`: members, by certname, that were down when the cluster was started.
-# `full_reports`: the cluster accepts all fields of `Galera::Report`; an orchestrator of release 0.1.0 does not.
+# `full_reports`: always true. Until 0.10.0: a member of 0.8.0 needs it to send all fields of `Galera::Report`.
 # `orders`: planned work, by certname. `restore` and, by task, the other `jobs`: what operators have asked for.
 # `rebuilds`: members, by certname, that are to replace their data. `disputed`: those that wait for an operator after a vote.
 # `releases`: the release of MariaDB that each member last reported.
@@ -18,7 +18,7 @@
 # `entropy_request`: when this number changes, members report their keys with new entropy.
 # `sst_default`: the method of state transfers for the members that leave it to the cluster.
 # `local_writes`: whether members take writes to tables that do not replicate.
-# `without_accounts`: the members that should not be donors, whatever their fault; members of 0.5.0 know this name.
+# `without_accounts`: the members that should not be donors, whatever their fault.
 #
 # @api private
 type Galera::Outlook = Struct[{

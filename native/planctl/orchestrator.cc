@@ -88,9 +88,7 @@ void show_members(const value& answer) {
 void show_overview(const value& answer) {
   std::cout << printable(cell(answer, "cluster") + ": " + cell(answer, "health")) << '\n';
   for (const auto& [list, prefix] : {std::pair{"waits", "waits for "}, std::pair{"problems", ""}, std::pair{"notices", "notice: "}}) {
-    const auto* entries = answer.as_object().if_contains(list);   // release 0.2.0 has no notices
-    if (entries == nullptr) continue;
-    for (const auto& one : entries->as_array()) {
+    for (const auto& one : answer.at(list).as_array()) {
       const std::string member = cell(one, "member"), detail = cell(one, "detail");
       const std::string text = (member == "-" ? "" : member + " ") + cell(one, "text") + (detail == "-" ? "" : "; " + detail);
       std::cout << "  " << prefix << printable(text) << '\n';

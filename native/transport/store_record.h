@@ -13,7 +13,7 @@
 
 namespace plan::transport {
 
-// The header Plan-Store: "ID; shared" or "ID". Orchestrators before 0.3.0 send none.
+// The header Plan-Store: "ID; shared" or "ID".
 struct StoreIdentity {
   std::string id;
   bool shared = false;

@@ -98,7 +98,7 @@ json::object write_names(const TableNames& tables) {
   return {{"names", json::array(tables.names.begin(), tables.names.end())}, {"count", tables.count}};
 }
 
-// Apart from `seen`, in which orchestrators before 0.3.0 refuse arrays and objects.
+// The arrays and objects of a report. `seen` has its plain values.
 json::object write_details(const Seen& seen) {
   json::object settings;
   for (const auto& [name, value] : seen.answer.settings) settings[name] = value;

@@ -21,8 +21,8 @@ namespace plan::watch {
 struct Reply {
   std::string known;
   std::optional<std::string> run = {};   // why
-  std::string health = {};               // of the cluster; empty from orchestrators before 0.4.0
-  Verdicts verdicts = {};                // none from those before 0.6.0
+  std::string health = {};               // of the cluster
+  Verdicts verdicts = {};
 
   bool operator==(const Reply&) const = default;
 };

@@ -197,13 +197,11 @@ Availability Service::answer_path(const HealthServer::Request& request, const Av
   if (request.path.starts_with(kFencePath)) return answer_about_fence(request.path.substr(kFencePath.size()));
   checks_.record(request.peer, general.available, CheckLog::Clock::now());
   if (request.path == Elector::kPath) {
-    const auto proxy = parse_proxy_check(request.query);
-    elector_.record_check(request.peer, proxy);
+    elector_.record_check(request.peer, parse_proxy_check(request.query));
     if (elector_.reads_wait()) member.readers = std::min(member.readers, Readers::last);
-    if (proxy && !proxy->knows_last && member.readers == Readers::last) member.readers = Readers::open;
     return elector_.answer_load_balancer(member, general);
   }
-  // A late request may be for /writer, whose check accepts "node is synced" from members of 0.3.0.
+  // A late request may be for /writer, whose check in docs/load-balancers.md accepts "node is synced".
   if (!request.complete && general.available && elector_.is_active()) return {true, "No request came. This member is synced."};
   return general;
 }

@@ -91,7 +91,7 @@ RSpec.describe 'writes whose Xid is no seqno' do
     end
   end
 
-  it 'reach a replica of release 0.5.0, and of this one' do
+  it 'reach a replica that release 0.5.0 has set up' do
     follow_with_release
     checksum(1)
     cluster.archive(['db1'])

@@ -214,18 +214,6 @@ RSpec.describe PuppetX::Galera::Comparison do
     ensure
       cluster.local('db2', 'RENAME TABLE mysql.galera_aside TO mysql.event')
     end
-
-    it 'compares columns, indexes and rows with a member of release 0.4.0' do
-      cluster.local('db2', 'UPDATE shop.accounts SET amount = 1')
-      program = 'g = PuppetX::Galera; server = g::Server.new(command: Struct.new(:options).new([ARGV[0]])); ' \
-                "puts g::Comparison.new(server, proc {}, id: ARGV[1], member: 'db3', members: ARGV[2..]).call.to_json"
-      parts = %w[db1 db2].map { |name| launch(name) }
-      out, = Open3.capture2('ruby', '-Ibuild/comparison-0.4.0/lib', '-rpuppet', '-rpuppet_x/galera/mariadb/server',
-                            '-rpuppet_x/galera/comparison/comparison', '-e', program, '--',
-                            "--socket=#{cluster.server('db3').socket}", id, *names)
-      expect(JSON.parse(out)).to include('differences' => [/`accounts` has other rows on db2/], 'unchecked' => [])
-      expect(parts.map { |one| one.value.last }).to all(match(JSON.parse(out).merge('notes' => [/\Aonly columns/])))
-    end
   end
 
   context 'with DDL' do

@@ -44,7 +44,7 @@ RSpec.describe 'accounts and replicas in the status' do
 
   it 'asks for agent runs until the members avoid a donor without accounts' do
     runs = -> { cluster.members.overview['members'].map { |one| one['run'] } }
-    [1, 2].each { |number| cluster.member(number).synced(accounts_lost: false) } # db3 has an earlier release
+    [1, 2].each { |number| cluster.member(number).synced(accounts_lost: false) } # db3 has not checked its accounts
     cluster.see(1, accounts_lost: true)
     expect(runs.call).to match([/lost its accounts/, nil, nil])
     cluster.member(1).synced(accounts_lost: true, avoided_donors: [cluster.name(1)])

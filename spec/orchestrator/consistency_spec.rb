@@ -18,7 +18,7 @@ RSpec.describe 'What the cluster does to keep its members equal' do
   end
 
   def upgrade(numbers)
-    Array(numbers).each { |number| cluster.member(number).join(module_release: '0.9.0', supports_repairs: true) }
+    Array(numbers).each { |number| cluster.member(number).join(module_release: '0.9.0') }
     report(numbers)
   end
 
@@ -51,11 +51,6 @@ RSpec.describe 'What the cluster does to keep its members equal' do
 
   def verdicts
     cluster.members.overview['members'].map { |row| row['verdicts'] }
-  end
-
-  it 'has members publish the release of the module' do
-    version = JSON.parse(File.read("#{StagedCluster::ROOT}/metadata.json"))['version']
-    expect(File.read("#{StagedCluster::ROOT}/plans/host/announcements.plan")).to match(/module_release += '#{version}'/)
   end
 
   describe 'tables that do not replicate' do

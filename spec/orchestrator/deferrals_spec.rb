@@ -77,14 +77,6 @@ RSpec.describe 'A deferred restart' do
                    'pause_requests' => {} }.map { |input, value| cluster.members.preview(input, value).code }
       expect(previews).to all(eq('200'))
     end
-
-    { refuses_clients: true, reverted: { digests: ['a'], reason: 'a typo' } }.each do |sign, value|
-      it "takes #{sign} of a member of 0.7.0 for a repair" do
-        db1.announce(sign => value)
-        db1.want_turn
-        expect([obstacle_of(db1, 1), turn_of(db1)]).to eq([nil, 1])
-      end
-    end
   end
 
   context 'when the orchestrator is down at the end of the window' do

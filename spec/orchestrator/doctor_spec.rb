@@ -19,8 +19,7 @@ RSpec.describe 'puppet galera doctor' do
     @host.remove
   end
 
-  let(:parameters) { {} }
-  let!(:members) { FakeMembers.new(@daemon, parameters) }
+  let!(:members) { FakeMembers.new(@daemon) }
 
   before do
     { hostcert: @host.path('host.pem'), hostprivkey: @host.path('host.key'), localcacert: @daemon.ca,
@@ -59,17 +58,12 @@ RSpec.describe 'puppet galera doctor' do
       .to match(/\Acluster_1: 4 problems found\n[^\e]*^not checked:\n  \[member\] #{db3}: .*\n    next: .*--enable/)
   end
 
-  context 'with a member of release 0.3.0' do
-    let(:parameters) { { db3 => { supports_pause: nil } } }
-
-    it 'does not take a missing answer for a good one' do
-      answer(db2, state: 'failed', error: 'root cannot log in')
-      report = doctor
-      expect(report).to include('health' => 'unknown', 'findings' => [])
-      expect(entries(report['unchecked'])).to match([['member', [db2], /log in/], ['member', [db3], /earlier release/]])
-      expect(members.timeline.grep(/#{db3} is asked.*doctor/)).to eq([])
-      expect(doctor(timeout: '0')).to include('health' => 'unknown')
-    end
+  it 'does not take a missing answer for a good one' do
+    answer(db2, state: 'failed', error: 'root cannot log in')
+    report = doctor
+    expect(report).to include('health' => 'unknown', 'findings' => [])
+    expect(entries(report['unchecked'])).to match([['member', [db2], /log in/]])
+    expect(doctor(timeout: '0')).to include('health' => 'unknown')
   end
 
   it 'writes a bundle of a cluster that serves nobody, without what its messages quote' do

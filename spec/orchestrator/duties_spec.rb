@@ -49,7 +49,7 @@ RSpec.describe 'The reports of real watchers' do
     cluster.replay('replication_off')
     cluster.members.request('restart_requests', task: 'restart', member: cluster.name(3))
     expect(row(3)['run']).to start_with('it is to restart')
-    cluster.see(3, sql: 'silent', cluster_status: nil) # a watcher of 0.5.0 has no duties
+    cluster.see(3, sql: 'silent', cluster_status: nil) # without duties
     expect(row(3)).to include('state' => 'running without an answer')
   end
 

@@ -60,7 +60,7 @@ RSpec.describe 'the gcache before planned work' do
     expect([db1, nil].flat_map { |name| preview('restart', task: 'restart', member: name) }).to match([/\Awarn/] * 2)
   end
 
-  it 'names no size if the watchers are of an earlier release' do
+  it 'names no size if the watchers report none' do
     gcaches(everywhere(128), without: [:gcache_bytes])
     expect(notices).to match([/raise gcache.size in wsrep_provider_options;/])
   end

@@ -89,12 +89,12 @@ RSpec.describe "a cluster's keys in the real daemon, with fake members" do
       member.outlook['entropy_request']
     end
 
-    it 'differs between two equal stores, and needs only one member, even of 0.5.0' do
+    it 'differs between two equal stores, and needs only one member' do
       secrets = %w[one other].map do |entropy|
         members = StagedCluster.new(@daemon).then { |twin| [1, 2, 3].map { |number| twin.member(number) } }
         members.each { |member| member.report_keys(own, entropy: secret['in the copy']) }
-        declare(members.first, key_version: 2)
-        members.first.report_keys(own, entropy: secret[entropy])
+        request = declare(members.first, key_version: 2)
+        members.first.report_keys(own, entropy: secret[entropy], entropy_request: request)
         members.first.keys.fetch('next')
       end
       expect(secrets.uniq.size).to eq(2)
@@ -107,12 +107,13 @@ RSpec.describe "a cluster's keys in the real daemon, with fake members" do
       expect(confirm(2, entropy_request: request)).to include('next', 'version' => 2)
     end
 
-    it 'is requested again from a member that was upgraded after 0.5.0 had dropped the request' do
+    it 'waits for a member that is too old' do
       confirm(1, 2, 3, keyring: own)
-      request = declare(key_version: 2)
-      cluster.member(1).outlook.delete('entropy_request')
-      confirm(1, entropy_request: 0)
-      expect(cluster.member(1).outlook).to include('entropy_request' => request)
+      cluster.member(3).publish(module_release: '0.7.0')
+      declare(key_version: 2)
+      expect([confirm(1, 2, 3), notice]).to match([own, /waits for the upgrade of db3/])
+      cluster.member(3).publish(module_release: '0.8.0')
+      expect(keys).to include('next')
     end
 
     it 'is requested again if key_version changes while the change waits' do

@@ -157,7 +157,7 @@ RSpec.describe 'what an operator reads' do
     expect(status).to match(/\Acluster_1: healthy(?!.*exclude).*notice: #{db1} has not run its agent since/m)
   end
 
-  it 'ends a start with 0 although old watchers prove nothing', skip: Privileges.lack(:user_namespaces) do
+  it 'ends a start with 0 although no watcher has probed as a client', skip: Privileges.lack(:user_namespaces) do
     cluster.see(StagedCluster::ALL, client: nil)
     expect(while_reporting(1, 2, 3) { @host.run('puppet', 'galera', 'start', '--orchestrator', url).first }).to eq(0)
   end
@@ -172,12 +172,6 @@ RSpec.describe 'what an operator reads' do
   it 'names the missing watchers when it refuses a backup, and no action of the plan' do
     cluster.restart_orchestrator
     expect { galera(:backup) }.to raise_error(/has a watcher that reports.*ensure'; nothing was changed\z/)
-  end
-
-  it 'does not send a bootstrap to an orchestrator of 0.3.0 while members serve' do
-    change_overviews { |one| one.merge('members' => one['members'].map { |row| row.except('run_obstacle') }) }
-    expect_any_instance_of(PuppetX::Plan::Operator).not_to receive(:order)
-    expect { galera(:bootstrap, db1, yes: true) }.to raise_error(/the cluster is running on #{db1}/)
   end
 
   it 'has the person and the reason in the history, also after a restart' do

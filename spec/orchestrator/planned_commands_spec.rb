@@ -93,13 +93,6 @@ RSpec.describe 'puppet galera' do
     expect(members.request('job_requests', request.merge(id: 'second'))).to include('taken' => true)
   end
 
-  it 'refuses a pause that a member of an earlier release would ignore' do
-    members.stop
-    @daemon.serve(FakeMembers.bundle)
-    ScriptedMember.new(@daemon, db1).tap(&:join).synced(seqno: 1)
-    expect { members.request('pause_requests', {}) }.to raise_error(/#{db1} has an earlier release/)
-  end
-
   it 'names the members whose agents nobody will run, in a preview and before it waits' do
     members[db1].sighting = { agent_runs: false }
     members[db2].sighting = { noop: true }

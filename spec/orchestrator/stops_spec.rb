@@ -102,7 +102,7 @@ RSpec.describe 'The stop of a member' do
     expect(refusals.compact).to match(restart: /is not Synced/, reboot: /is not Synced/)
   end
 
-  it 'counts the faults of members of 0.5.0' do
+  it 'counts the faults of members without a watcher' do
     [2, 3].each { |number| cluster.member(number).synced(seqno: 42, accounts_lost: true) }
     expect([obstacle['reason'], gets_turn?]).to match([/accounts_lost on db2/, false])
   end

@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../../tools/lib/releases'
 require_relative '../support/fake_members'
 require_relative '../support/operator_host'
 
@@ -39,9 +40,25 @@ RSpec.describe 'the Bolt tasks' do
       [code, JSON.parse(err + out)] # as with a tty
     end
 
+    def give_target(release)
+      File.unlink(host.path('libdir'))
+      File.symlink(File.join(Releases.source(release), 'lib'), host.path('libdir'))
+    end
+
     it 'check an upgrade on the target itself' do
       code, out, = host.run(File.join(folder, 'run.sh'), stdin_data: '{"_task":"galera::check_upgrade","release":"x"}')
       expect([code, JSON.parse(out)['_error']]).to match([1, include('msg' => /such as 11\.8, not "x"/)])
+    end
+
+    it 'refuse a target with release 0.7.0' do
+      give_target('0.7.0')
+      expect(task('stop', confirm: true)).to match([1, { '_error' => include('msg' => /too old.*puppet agent -t/) }])
+      expect(members.planned).to all(be_nil)
+    end
+
+    it 'run on a target with the last release' do
+      give_target(Releases.last)
+      expect(task('stop')).to match([0, include('done' => false)])
     end
 
     it 'forget a replica once that is confirmed' do

@@ -338,7 +338,7 @@ RSpec.describe 'the page of the orchestrator' do
             entry::COMMANDS.map { |input, command| ["ann sent #{input}: x", 'ann', "#{command}: x"] } +
             entry::STATES.map { |state, text| ["The state of the cluster is '#{state}'", nil, text] }
     events = JSON.parse(JSON.generate(Clusters.events(*cases.map { |stored, _| [1, nil, stored] })))
-    visit Clusters.healthy('words'), events: events.map { |one| PuppetX::Galera::Cli::EarlierReleases.event(one) }
+    visit Clusters.healthy('words'), events: events.map { |one| PuppetX::Galera::Cli::StoredEvent.complete(one) }
     browser.await('the timeline') { browser.text('#events').include?('rows are lost') }
     browser.run('document.getElementById("more").click()')
     expect(browser.text('#events')).to include(*cases.map { |_, by, text| [by, text].compact.join(' ran ') })

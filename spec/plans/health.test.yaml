@@ -45,7 +45,7 @@ tests:
     - expect: >-
         [
           [[{}, {}, {}], 'healthy', /\A(?!.*text)/],
-          [[{ client => undef }, {}, {}], 'unknown', /earlier release/],
+          [[{ client => undef }, {}, {}], 'unknown', /no watcher reports/],
           [[{ client => 'unknown' }, {}, {}], 'unknown', /no result yet/],
         ].all |$case| {
           $up = { server => 'running', cluster_status => 'Primary', local_state => 'Synced', client => 'served' }
@@ -148,23 +148,6 @@ tests:
           [[{ events => { e => 'disabled' } }, { events => { e => 'replica' } }, { events => { e => 'replica' } }],
             'healthy', /\A(?!.*event)/],
           [[{ events => { e => 'replica' } }, { events => { e => 'replica' } }, {}], 'healthy', /\A(?!.*event)/],
-        ].all |$case| {
-          $up = { server => 'running', cluster_status => 'Primary', local_state => 'Synced', client => 'served' }
-          $all = $case[0].map |$i, $news| { [$nodes["db${$i + 1}"].host, { recent => true, seen => $up + $news }] }
-          overview(Hash($all)).then |$it| { $it.health == $case[1] and "${it.problems}${it.notices}" =~ $case[2] }
-        }
-
-  the settings and gauges of a watcher before 0.7.0 count:
-    - *formed
-    - expect: >-
-        [
-          [[{ codes => [], gauges => { lag_seconds => 20 } }, {}, {}], 'degraded', /member_behind/],
-          [[{ codes => [], gauges => { lag_seconds => 19 } }, {}, {}], 'healthy', /\A(?!.*member_behind)/],
-          [[{ settings => { wsrep_on => 'OFF' } }, {}, {}], 'degraded', /replication_off/],
-          [[{ local_state => 'Donor/Desynced', gauges => { lag_seconds => 60 } }, {}, {}], 'degraded', /member_desynced/],
-          [[{ local_state => 'Donor/Desynced', gauges => { desynced_seconds => 300 } }, {}, {}], 'degraded', /member_desynced/],
-          [[{ local_state => 'Donor/Desynced', gauges => { lag_seconds => 59, desynced_seconds => 299 } }, {}, {}], 'healthy',
-            /\A(?!.*member_desynced)/],
         ].all |$case| {
           $up = { server => 'running', cluster_status => 'Primary', local_state => 'Synced', client => 'served' }
           $all = $case[0].map |$i, $news| { [$nodes["db${$i + 1}"].host, { recent => true, seen => $up + $news }] }

@@ -33,7 +33,6 @@ module CheckCases
       }
     PLAN
     'old_keys_trusted' => { own_keys: true },
-    'keys_unsupported' => { own_keys: true },
     'health_unknown' => { heir: "function overview(Hash $_heard) { fail('typo') }" },
     'members_missing' => { cluster_size: 4 },
     'arbitrator_detached' => { cluster_size: 4 }
@@ -66,6 +65,7 @@ module CheckCases
     'member_silent' => -> { restart_orchestrator.then { see([1, 2]) } },
     'member_copied' => -> { 2.times { see(2, boot_id: 'original').then { see(2, boot_id: 'copy', **DOWN) } } },
     'agent_noop' => -> { see(3, noop: true) },
+    'member_too_old' => -> { member(3).publish(module_release: '0.7.0') },
     'settings_reverted' => -> { member(3).announce(reverted: { digests: [], reason: 'a typo' }) },
     'stop_delayed' => -> { member(3).announce(delayed: true).then { see([1, 2], read_only: true) } },
     'upgrade_unfinished' => -> { member(3).synced(seqno: 42, release: '11.8.1', needs_upgrade: true) }
@@ -117,7 +117,6 @@ module CheckCases
 
   KEYS = {
     'old_keys_trusted' => -> { member(1).report_keys },
-    'keys_unsupported' => -> { member(3).join(supports_keys: false).then { member(3).report_state } },
     'client_certificate_refused' => -> { member(3).announce(certificate: { refusal: 'it has another name' }) },
     'client_certificate_expiring' => -> { member(3).announce(certificate: { renew_from: 1, expires: 4_000_000_000 }) },
     'client_certificate_expired' => -> { member(3).announce(certificate: { renew_from: 1, expires: 2 }) }

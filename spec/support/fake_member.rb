@@ -29,10 +29,7 @@ class FakeMember < ScriptedMember
   end
 
   def join(**parameters)
-    published = { cluster: ReusableDaemon::TITLE, host: @certname, address: "192.0.2.#{@certname[/\d+/]}",
-                  desired_role: 'any', ip_versions: 'ipv4', drain_timeout: 30, supports_pause: true,
-                  replace_without_copy: false, supports_keys: true, supports_duties: true }
-    exchange(kind: 'join', name: '', value: published.merge(parameters).compact)
+    super(ip_versions: 'ipv4', drain_timeout: 30, replace_without_copy: false, **parameters)
   end
 
   def report_state

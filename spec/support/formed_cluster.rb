@@ -4,6 +4,7 @@ require 'json'
 require 'puppet'
 require_relative '../../lib/puppet_x/plan/bundler'
 require_relative 'daemon'
+require_relative 'scripted_member'
 
 # A cluster of three in the real daemon, with the plans of this module. Its members say what those of the
 # recording said (native/tests/testdata/orchestrator).
@@ -21,6 +22,8 @@ class FormedCluster
     # Called as in Daemon.
     recording = File.read(File.join(root, 'native/tests/testdata/orchestrator/formation.json'))
     exchanges = JSON.parse(recording.gsub('Galera::Cluster[', 'Cluster['))['exchanges']
+    joins = exchanges.flat_map { |one| one['messages'] }.select { |message| message['kind'] == 'join' }
+    joins.each { |message| message['value']['module_release'] = ScriptedMember::RELEASE }
     files = PuppetX::Plan::Bundler.bundle('galera::cluster', 'galera' => root)['files']
     @daemon = Daemon.new(title: TITLE, plan: 'galera::cluster', parameters: { cluster_size: 3 },
                          files: files.to_h { |file| file.values_at('path', 'text') })

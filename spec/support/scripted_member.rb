@@ -5,6 +5,7 @@ require_relative 'reusable_daemon'
 # A member of a Galera cluster that sends what a spec dictates, in the protocol of the first release.
 class ScriptedMember
   RESOURCE = 'Galera::Host[member]'
+  RELEASE = '0.8.0' # of the module
   STATE_UUID = '6b5ee0d5-0d1c-11ef-8a3e-7a3a6c1b0c1d'
   EMPTY = { running: false, held: true, gave_up: true, seqno: -1, user_data: false }.freeze
   STOPPED = { running: false, held: false, gave_up: true, state_uuid: STATE_UUID, user_data: true }.freeze
@@ -23,8 +24,12 @@ class ScriptedMember
 
   def join(desired_role: 'any', **parameters)
     published = { cluster: ReusableDaemon::TITLE, host: @certname, address: "192.0.2.#{@certname[/\d+/]}",
-                  desired_role: desired_role, **parameters }
-    exchange(kind: 'join', name: '', value: published)
+                  desired_role: desired_role, module_release: RELEASE, **parameters }
+    exchange(kind: 'join', name: '', value: published.compact)
+  end
+
+  def publish(**parameters)
+    parameters.each { |name, value| exchange(kind: 'publish', name: name, value: value) }
   end
 
   def leave
@@ -69,10 +74,10 @@ class ScriptedMember
     outlook['keys']
   end
 
-  # Without `entropy_request`, this is a report of release 0.5.0.
   def report_keys(keyring = [keys].grep(Hash).first, **fields)
     entropy = { '__ptype' => 'Sensitive', '__pvalue' => "#{@certname}-#{@sent}" }
-    post('key_states', { keyring: keyring, loaded: true, entropy: entropy, **fields })
+    request = @inbox['outlook'].last&.fetch('entropy_request', nil)
+    post('key_states', { keyring: keyring, loaded: true, entropy: entropy, entropy_request: request, **fields })
   end
 
   def report_sst_account(account)

@@ -244,7 +244,6 @@ Puppet::Face.define(:galera, '0.1.0') do
       api = PuppetX::Plan::Operator.at(options[:orchestrator], reason: options[:reason])
       word = PuppetX::Galera::OperatorWord.new(api, cluster, member)
       command = "puppet galera bootstrap #{cluster} #{member} --yes"
-      word.check_bootstrap
       word.say('accepted_losses', command, done: options.key?(:yes) || options.key?(:accept_data_loss))
     end
 

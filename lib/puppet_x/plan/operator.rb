@@ -52,6 +52,8 @@ module PuppetX
       ].freeze
       # galera::orchestrator writes it where the orchestrators are not simply the node's Puppet Server.
       URLS_FILE = '/etc/plan-orchestrator/urls'
+      # Only neighbouring releases work together (docs/module-upgrades.md).
+      OLDEST_PEER_RELEASE = '0.8.0'
       # With several addresses: how long an answer may take before another orchestrator is tried.
       ANSWER_SECONDS = 10
       SOLE_ANSWER_SECONDS = 30
@@ -122,7 +124,7 @@ module PuppetX
         title ? [get("#{path_of(title)}/overview?#{age}")] : get("/plan/v1/overview?#{age}")['clusters']
       end
 
-      # Reports that this host reaches none of the cluster's watchers. Orchestrators before 0.6.0 ignore that.
+      # Reports that this host reaches none of the cluster's watchers.
       def report_blind(title)
         get("#{path_of(title)}/overview?blind=1")
       end
@@ -148,6 +150,7 @@ module PuppetX
       # `dry_run` nothing changes. Returns what came, or would come, of it.
       # The input is this module's, also where an heir of the plan has one of that name.
       def order(title, input, value, dry_run: false)
+        listing unless @release_checked # an old orchestrator must be refused before it acts
         fields = { 'module' => 'galera', 'person' => person, 'reason' => @reason }.compact
         query = fields.map { |name, text| "#{name}=#{segment(text)}" }.join('&')
         post("#{path_of(title)}/inputs/#{segment(input)}?#{query}", { 'value' => value, 'dry_run' => dry_run })
@@ -201,13 +204,24 @@ module PuppetX
       def call(wait, repeatable: false, attempts: ATTEMPTS, &block)
         limit = (@urls.one? ? SOLE_ANSWER_SECONDS : ANSWER_SECONDS) + wait
         response = Timeout.timeout(limit, Overdue, "#{active_url} did not answer") { block.call(@url) }
+        check_release(response)
         response.is_a?(Net::HTTPSuccess) ? response : raise(problem(response))
       rescue NoAnswer, NotNow => e
-        @url = nil
+        @url = @release_checked = nil
         raise unless attempts > 1 && (e.is_a?(NotNow) || (repeatable && !@urls.one?))
 
         sleep 1 if e.is_a?(NotNow)
         call(wait, repeatable: repeatable, attempts: attempts - 1, &block)
+      end
+
+      # A reverse proxy may replace the header.
+      def check_release(response)
+        release = response['Server'].to_s[%r{\Aplan-orchestrator/(\d+\.\d+\.\d+)}, 1]
+        if release && Gem::Version.new(release) < Gem::Version.new(OLDEST_PEER_RELEASE)
+          raise Failed, "the orchestrator at #{@url} has release #{release}, and this host needs " \
+                        "#{OLDEST_PEER_RELEASE} or later: run 'puppet agent -t' there"
+        end
+        @release_checked = true
       end
 
       def active_url

@@ -2,8 +2,8 @@
 //
 // The new primary cannot know what it has missed, but the orchestrators together do: each knows what it has committed
 // or seen on the old one, and does not go back there. One that finds all of that on the new primary vouches for it, by
-// a prefix of the term in its heartbeat. The switchover is lossless if all vouch. One that is cut off, was restarted,
-// or is of an earlier release does not.
+// a prefix of the term in its heartbeat. The switchover is lossless if all vouch. One that is cut off or was
+// restarted does not.
 #pragma once
 
 #include <memory>

@@ -17,7 +17,6 @@ plan_test(plans PARTS 8 SAMPLE
     leaving_test.cc
     maintenance_test.cc
     memory_loss_test.cc
-    mixed_releases_test.cc
     outage_test.cc
     overview_test.cc
     plans_test.cc

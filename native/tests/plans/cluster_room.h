@@ -27,8 +27,9 @@ inline std::string look(const std::string& status, bool running, const std::stri
 class ClusterRoom : public testing::Test {
  protected:
   explicit ClusterRoom(std::string_view server_facts = "{}", const Bundle& plans = shipped_bundle("galera::cluster"),
-                       const std::string& parameters = R"({"cluster_size": 3})")
-      : cluster(plans, "Galera::Cluster[c]", parameters, "puppet", server_facts) {
+                       const std::string& parameters = R"({"cluster_size": 3})",
+                       std::vector<std::string> fields = {})
+      : report_fields(std::move(fields)), cluster(plans, "Galera::Cluster[c]", parameters, "puppet", server_facts) {
     static_cast<void>(exchange(cluster.start(), "puppet"));
   }
 
@@ -79,12 +80,21 @@ class ClusterRoom : public testing::Test {
     if (!connected) return;
     for (Message message : effects.messages) {
       if (message.name == "member_map") maps.push_back(message.value);
+      if (message.name == "reports" && !report_fields.empty()) message.value = with_report_fields(message.value);
       const bool up = from != "puppet";
       if (up) message.to = {"puppet", "Galera::Cluster[c]"};
       Actor& to = up ? cluster : *members.at(message.to.certname);
       const std::string receiver = up ? "puppet" : message.to.certname;
       exchange(to.step(Received{message}), receiver);
     }
+  }
+
+  [[nodiscard]] values::Value with_report_fields(const values::Value& report) const {
+    values::HashBuilder kept;
+    for (const std::string& name : report_fields) {
+      if (const values::Value* value = report.as_hash().find(name)) kept.set(name, *value);
+    }
+    return kept.build();
   }
 
   // What the members' database servers do: a bootstrap, or a start beside one that is Synced, makes them Synced.
@@ -170,6 +180,7 @@ class ClusterRoom : public testing::Test {
   }
 
   bool connected = true;                   // else nobody hears what is sent
+  std::vector<std::string> report_fields;  // if any, reports have only these, as from members of an earlier release
   Actor cluster;
   std::map<std::string, std::unique_ptr<Actor>> members;
   std::map<std::string, std::vector<Batch>> batches;

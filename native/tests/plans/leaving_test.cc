@@ -43,7 +43,7 @@ TEST_F(LeavingMembers, OneThatLeavesStartsNothingAnyMore) {
   EXPECT_EQ(part("right", "run"), "null");
 }
 
-// Members of an older release arm their grant when they leave. One of them that is declared again stays.
+// Its departure waits, because it has armed its grant.
 TEST_F(LeavingMembers, OneThatIsDeclaredAgainStays) {
   add("db1");
   while (part("right", "run") == "null") apply_one("db1");

@@ -26,6 +26,13 @@ const Bundle& released_plans() {
   return plans;
 }
 
+// Those plans refuse a report with any other field.
+const std::vector<std::string> kReleasedReport{
+    "round", "boot_id", "run", "incarnation", "data_incarnation", "running", "gave_up", "held", "cluster_status",
+    "local_state", "cluster_size", "state_uuid", "seqno", "user_data", "snapshot", "safe_to_bootstrap",
+    "transfer_interrupted", "armed", "spent", "replication", "cluster_name", "beginning", "started_by", "companions",
+    "own_seqno", "invocation", "shared", "has_own_rows"};
+
 // The parameter: how many batches the members apply before the plans are replaced.
 template <typename Room>
 class Replaced : public Room, public testing::WithParamInterface<int> {
@@ -64,6 +71,7 @@ class Replaced : public Room, public testing::WithParamInterface<int> {
   void replace_plans() {
     const Bundle present = shipped_bundle("galera::cluster");
     this->cluster.reload(&present);
+    this->report_fields.clear();
     this->exchange(this->cluster.start(), "puppet");
   }
   int left_ = GetParam();
@@ -71,7 +79,7 @@ class Replaced : public Room, public testing::WithParamInterface<int> {
 
 class ReleasedFormation : public Replaced<ClusterRoom> {
  protected:
-  ReleasedFormation() : Replaced("{}", released_plans()) {}
+  ReleasedFormation() : Replaced("{}", released_plans(), R"({"cluster_size": 3})", kReleasedReport) {}
 };
 INSTANTIATE_TEST_SUITE_P(Batches, ReleasedFormation, testing::Range(0, 12));
 
@@ -86,7 +94,7 @@ TEST_P(ReleasedFormation, S1_OneMemberStartsTheCluster) {
 
 class ReleasedOutage : public Replaced<Outage> {
  protected:
-  ReleasedOutage() : Replaced(released_plans()) {}
+  ReleasedOutage() : Replaced(released_plans(), kReleasedReport) {}
 
   void comes_back(const std::string& name, int seqno) {
     databases[name] = {false, true, data(kOne, seqno) + R"(, "held": false)"};

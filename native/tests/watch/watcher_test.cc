@@ -67,9 +67,6 @@ TEST_F(WatcherTest, ReportsRecordedComponentsWhileTheServerIsStopped) {
   const auto watching = watcher();
   const auto call = orchestrator_.next_call();
   EXPECT_EQ(call.body.at("details").at("components"), to_json(records));
-  for (const auto& [name, value] : call.body.at("seen").as_object()) {
-    EXPECT_FALSE(value.is_structured()) << name << ": an orchestrator of 0.2.0 would refuse the call";
-  }
 }
 
 TEST_F(WatcherTest, ReportsAChangedStatusFileWithoutWaitingForItsNextCall) {

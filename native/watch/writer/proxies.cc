@@ -26,7 +26,6 @@ std::optional<ProxyCheck> parse_proxy_check(std::string_view text) {
   check.reaches = query_value(query, "reaches") != "0";
   check.falls_back = query_value(query, "confirmed") == "0";
   check.removed = query_value(query, "removed") == "1";
-  check.knows_last = query_value(query, "last") == "1";
   check.full = query_value(query, "free") == "0" || query_value(query, "read_free") == "0";
   return check;
 }

@@ -20,7 +20,6 @@ struct ProxyCheck {
   bool reaches = true;      // this member's client port
   bool falls_back = false;  // no watcher confirms the route
   bool removed = false;     // this is its last request
-  bool knows_last = false;  // one of 0.5.0 would have no reader left if all members were the last choice
   bool full = false;        // one of its ports takes no more clients
 };
 

@@ -39,11 +39,10 @@ constexpr std::chrono::seconds kNewTableAge{2};  // as in that query
 constexpr const char* kLocalWrites =
     "SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_STATUS"
     " WHERE VARIABLE_NAME IN ('wsrep_open_transactions', 'wsrep_replicated') ORDER BY VARIABLE_NAME";
-// In the column `offered`, so that watchers of 0.4.0 can share the table. lib/puppet_x/galera/drain/writer_row.rb sets
-// it.
+// Codes in the column `offered`. lib/puppet_x/galera/drain/writer_row.rb sets them, too.
 constexpr const char* kForced = "2";
-constexpr const char* kPatient = "3";  // those before 0.6.0 read it as no offer
-constexpr const char* kToSound = "4";  // likewise before 0.7.0
+constexpr const char* kPatient = "3";
+constexpr const char* kToSound = "4";
 constexpr unsigned kNotReady = 1047;
 constexpr unsigned kNoPrivilege = 1142;
 constexpr unsigned kNoSuchTable = 1146;

@@ -7,18 +7,6 @@ require_relative 'site_of_last_release'
 module Lab
   # What they need.
   class Scenario
-    # The roles of the production site on the lab's four machines, by parameters as release 0.5.0 needs them
-    SITE_BY_PARAMETERS = <<~PUPPET
-      $store = { cluster => 'cluster_1', key => Sensitive('sixteen characters'), repository => '/mnt/backup' }
-      node /^puppet/ { galera::cluster { 'cluster_1': } }
-      node /^db1/ {
-        class { 'galera::member': cluster => 'cluster_1', client_tls => lookup('galera::site.client_tls') }
-        galera::backup { 'nightly': binlogs => true, replicas => true, fenced => true, keep_for => '1d', * => $store }
-      }
-      node /^db2/ { galera::haproxy { 'cluster_1': } }
-      node /^db3/ { class { 'galera::replica': delay => '1h', * => $store } }
-    PUPPET
-
     private
 
     # Without the admissions, which differ in each catalog
@@ -99,20 +87,13 @@ module Lab
     files = production_on_four_machines
     server.environment.branch('current', Release.find, files)
     server.environment.branch('last', EarlierRelease.last, files)
-    server.environment.branch('v5', EarlierRelease.find('51c0743a'),
-                              files.merge('manifests/site.pp' => Scenario::SITE_BY_PARAMETERS))
     cluster.members.each(&:request_certificate).each do |machine|
       machine.run(*machine.puppet, 'ssl', 'bootstrap')
       machine.run(*machine.puppet, 'facts', 'upload')
     end
     expect_independent_catalogs('last', 'current')
-    # Puppet shares resource types between environments, and one of 0.5.0 has fewer parameters.
-    %w[v5 current].each do |name|
-      server.machine.run(*server.machine.puppet, 'generate', 'types', "--environment=#{name}")
-    end
-    expect_independent_catalogs('v5', 'current')
   ensure
-    %w[current last v5].each { |name| server.environment.remove(name) }
+    %w[current last].each { |name| server.environment.remove(name) }
   end
 
   Scenario.define 'upgrade-through-a-branch',

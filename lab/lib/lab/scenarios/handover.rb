@@ -114,7 +114,6 @@ module Lab
 
     def upgrade_under_load(order)
       server.install_module(Release.find)
-      generate_types('production')
       order.each do |machines|
         expect_databases_untouched { expect_ok run_on(machines) }
         expect_unnoticed
@@ -150,15 +149,15 @@ module Lab
     end
   end
 
-  # upgrade-through-a-branch moves the proxies after the members, so they are never the newer ones there.
-  Scenario.define 'upgrade-proxies-first', 'a 0.4.0 cluster with proxies gets this release: no client notices' do
-    server.install_module(EarlierRelease.find('712d313'))
-    generate_types('production')
+  # The reverse of the order in upgrade-by-the-manual
+  Scenario.define 'upgrade-proxies-first', 'proxies, members, then the orchestrator are upgraded: no client notices' do
+    server.stop_orchestrator
+    server.install_module(EarlierRelease.last)
     fresh_cluster(ProxyHost::VALUES)
     self.class.spoilt = true
     with_proxies do
       start_proxies
-      with_clients { upgrade_under_load([proxies.map(&:machine), [server.machine], cluster.members]) }
+      with_clients { upgrade_under_load([proxies.map(&:machine), cluster.members, [server.machine]]) }
     end
   ensure
     server.install_module(Release.find)

@@ -99,12 +99,13 @@ module Lab
       note await_status(/their change waits for db3/)
     end
 
-    def take_release_with_old_keys
-      server.install_module(Release.find)
-      generate_types('production')
-      expect_databases_untouched { expect_ok [orchestrator_run, *run_together] }
+    def form_with_puppet_keys
+      fresh_cluster(BY_BACKUP.merge('cluster_parameters' => { 'own_keys' => false }))
+      self.class.spoilt = true
+      expect_ok [orchestrator_run, *run_together]
+      complete_address_lists
       found = files_of_mysql_with(member(1), puppet_file(member(1), 'hostprivkey').lines[-4])
-      expect found == ["#{TLS}/member.pem"], "the cluster has not kept its keys: #{found}"
+      expect found == ["#{TLS}/member.pem"], "the cluster does not use Puppet's key: #{found}"
     end
   end
 
@@ -154,15 +155,10 @@ module Lab
     await_keys(4, rest)
   end
 
-  Scenario.define 'keys-from-0.4.0', 'a cluster moves to its own keys, with a member away and a power cut halfway' do
+  Scenario.define 'keys-from-puppet', 'a cluster moves to its own keys, with a member away and a power cut halfway' do
     manual_runs
-    server.install_module(EarlierRelease.find('712d313'))
-    generate_types('production')
-    fresh_cluster(Scenario::BY_BACKUP)
-    self.class.spoilt = true
-    expect_ok run_together
+    form_with_puppet_keys
     keep_ledger do |ledger|
-      take_release_with_old_keys
       move_keys_halfway
       cut(member(1), member(2))
       boot(*cluster.members)
@@ -174,7 +170,5 @@ module Lab
     expect_whole(restarts: 0..1)
     expect_secrets_hidden_from_mysql(member(3))
     come_back_with_new_disk(2)
-  ensure
-    server.install_module(Release.find)
   end
 end

@@ -65,8 +65,9 @@ module Lab
     expect_all_rows(ledger)
   end
 
-  Scenario.define 'archiving-from-0.3.0', 'a cluster that archives gets this release: no restart, no gap in the logs' do
-    server.install_module(EarlierRelease.find('63d3abb'))
+  Scenario.define 'archiving-from-0.8.0', 'a cluster that archives gets this release: no restart, no gap in the logs' do
+    server.stop_orchestrator
+    server.install_module(EarlierRelease.find(Releases.commit('0.8.0')))
     empty_repository
     fresh_cluster(backup_values(Scenario::ARCHIVING))
     self.class.spoilt = true
@@ -77,7 +78,6 @@ module Lab
       planned('backup')
       rows.wait_for_rows(5)
       server.install_module(Release.find)
-      generate_types('production')
       expect_databases_untouched { expect_ok [orchestrator_run, *run_together, *run_together] }
       expect_everywhere 'SELECT @@log_bin_trust_function_creators', /\A1\z/
       rows.wait_for_rows(5)

@@ -2,15 +2,12 @@
 
 require_relative '../earlier_release'
 
-# What users have installed, and this release, in one cluster.
+# Running clusters of earlier releases get this one.
 
 module Lab
-  # Members of two releases at once.
+  # Their steps
   class Scenario
-    # The environment that goes on with the earlier release, as a site has one that tries a new module first.
-    EARLIER = 'earlier'
-    FIRST_RELEASE = { version: '0.1.0', commit: 'b896a25' }.freeze
-    # The first release had most options in the hashes `parameters` and `snapshot`.
+    # With most options in the hashes `parameters` and `snapshot`
     MEMBER_WITH_HASHES = <<~'PUPPET'
       node default {
         class { 'galera::member':
@@ -22,11 +19,11 @@ module Lab
             'wsrep_provider_options' => 'gcache.size=64M',
             'override_options'       => { 'mysqld' => { 'max_connections' => 300 } },
           },
-          %<more>s
+          override_options => { 'mysqld' => { 'wait_timeout' => 600 } },
+          drain_timeout    => 30,
         }
       }
     PUPPET
-    LATER_PARAMETERS = "override_options => { 'mysqld' => { 'wait_timeout' => 600 } }, drain_timeout => 30,"
 
     private
 
@@ -37,87 +34,82 @@ module Lab
        cluster.status['members'].to_h { |one| one.values_at('certname', 'role') }]
     end
 
-    # Puppet Server keeps the types of two releases apart only where these files are.
-    def generate_types(*environments)
-      environments.each do |name|
-        server.machine.run('puppet', 'generate', 'types', '--force', '--environment', name)
-      end
+    # db1 gets this release, and then the orchestrator. The other members stay too old.
+    def upgrade_halfway
+      server.machine.run('plan-orchestrator', 'backup', '--force', '/var/backups/orchestrator')
+      server.install_module(Release.find)
+      expect run_on([member(1)]).all?(&:ok?), 'the run has failed' # it warns if the orchestrator rejects its report
+      said = member(1).try(*member(1).puppet, 'galera', 'stop', Settings::CLUSTER, '--yes').err
+      expect said.include?('this host needs'), "the command does not refuse the old orchestrator: #{said}"
+      note said
+      expect_ok [orchestrator_run, *run_on([member(1)])]
+      expect_wait_for_old_members
     end
 
-    # The first member has this release, the others the earlier one.
-    def run_both_releases
-      note "puppet agent -t on all members, with the earlier release on #{names(cluster.members.drop(1))}"
-      runs = Shell.in_parallel(cluster.members) do |machine|
-        environment = machine.name == cluster.members.first.name ? 'production' : EARLIER
-        AgentRun.new(machine, *lock_arguments, '--environment', environment).call
-      end
-      keep(runs)
+    def expect_wait_for_old_members
+      old = /the module on db[23]\S+ db[23]\S+ is older than release/
+      note await_status(/planned work waits, because #{old}/)
+      said = planned('restart', '--yes', exit_code: 1)
+      expect said.match?(old), "a restart is refused for another reason: #{said}"
+      note said
+    end
+
+    def expect_planned_work_again
+      await_status(/\A\S+ healthy/, /\A(?!.*is older than release)/m)
+      planned('restart', member(3).certname, '--yes')
     end
   end
 end
 
-Lab::Scenario.define 'released-upgrade', '0.1.0 and this release in one cluster, through an outage: no row is lost' do
+Lab::Scenario.define 'released-upgrade', 'a cluster of 0.1.0 jumps to this release through an outage, with all rows' do
   manual_runs
-  server.install_module(Lab::EarlierRelease.find(Lab::Scenario::FIRST_RELEASE[:commit]))
+  server.stop_orchestrator
+  server.install_module(Lab::EarlierRelease.find(Releases.commit('0.1.0')))
   fresh_cluster
+  self.class.spoilt = true
   expect_ok run_together
   expect_whole
 
   keep_ledger do |ledger|
-    server.environment.copy(Lab::Scenario::EARLIER)
-    server.install_module(Lab::Release.find)
-    generate_types('production', Lab::Scenario::EARLIER)
-    note 'one member has this release, the others and the orchestrator the earlier one'
-    expect_databases_untouched { expect_ok run_both_releases }
-    note 'the orchestrator has this release, too'
-    expect_databases_untouched { expect_ok [orchestrator_run, *run_both_releases] }
-    expect_whole
-
+    expect_databases_untouched { upgrade_halfway }
     stop_one_after_another(ledger)
     boot(*cluster.members)
-    expect_ok run_both_releases
+    expect_ok run_together
     expect_whole(restarts: 1..1)
     ledger.wait_for_rows(5)
 
-    note 'all have this release'
+    change(Lab::Scenario::WATCHED)
     expect_databases_untouched { expect_ok run_together }
-    expect_second_run_changes_nothing
-    recorded = cluster_variables.fetch('nodes').transform_values { |one| one.dig('report', 'components').to_a.length }
-    expect recorded.values.all?(&:positive?), "members do not report their components yet: #{recorded}"
+    expect_planned_work_again
   end
 ensure
-  server.environment.remove(Lab::Scenario::EARLIER)
   server.install_module(Lab::Release.find)
 end
 
-{ Lab::Scenario::FIRST_RELEASE[:version] => '',
-  Releases.last => Lab::Scenario::LATER_PARAMETERS }.each do |version, more|
-  commit = Releases.commit(version)
-  Lab::Scenario.define "manifest-of-#{version}",
-                       "galera::member as written for #{version}: this release keeps the cluster and its settings" do
-    manual_runs
-    server.install_module(Lab::EarlierRelease.find(commit))
-    fresh_cluster
-    self.class.runs_with = { 'site' => "written for #{version}" } # other scenarios must not reuse this cluster
-    declare_node(format(Lab::Scenario::MEMBER_WITH_HASHES, more: more))
-    expect_ok [orchestrator_run, *run_together]
-    expect_together
-    expect_everywhere 'SELECT @@max_connections, COUNT(*) FROM shop.products', /\A300\s+5\z/
-    expect_ok run_together # a member that started early learns the others' addresses
-    expect member_with_role(0).name == 'db2', 'db2 is not the leader'
-    before = cluster_settings
+Lab::Scenario.define "manifest-of-#{Releases.last}",
+                     'galera::member as written for the last release: this one keeps the cluster and its settings' do
+  manual_runs
+  server.install_module(Lab::EarlierRelease.last)
+  fresh_cluster
+  self.class.runs_with = { 'site' => "written for #{Releases.last}" } # other scenarios must not reuse this cluster
+  declare_node(Lab::Scenario::MEMBER_WITH_HASHES)
+  expect_ok [orchestrator_run, *run_together]
+  expect_together
+  expect_everywhere 'SELECT @@max_connections, COUNT(*) FROM shop.products', /\A300\s+5\z/
+  expect_ok run_together # a member that started early learns the others' addresses
+  expect member_with_role(0).name == 'db2', 'db2 is not the leader'
+  before = cluster_settings
 
-    server.install_module(Lab::Release.find)
-    keep_ledger do
-      expect_databases_untouched { expect_ok [orchestrator_run, *run_together] }
-      expect_quiet_runs
-    end
-    after = cluster_settings
-    expect after == before, "the cluster has changed from #{before} to #{after}"
-    expect_told(command: true)
-  ensure
-    server.install_module(Lab::Release.find)
-    declare
-    server.apply_own_catalog
+  server.install_module(Lab::Release.find)
+  keep_ledger do
+    expect_databases_untouched { expect_ok [orchestrator_run, *run_together] }
+    expect_quiet_runs
   end
+  after = cluster_settings
+  expect after == before, "the cluster has changed from #{before} to #{after}"
+  expect_told(command: true)
+ensure
+  server.install_module(Lab::Release.find)
+  declare
+  server.apply_own_catalog
 end

@@ -34,7 +34,7 @@ module Lab
 
     # As docs/module-upgrades.md has it. The cluster would repair a new difference by itself, but not such an old one.
     def expect_way_to_missing_table
-      change('cluster_parameters' => { 'accept' => [{ 'code' => 'comparison_due' }] })
+      change(BY_BACKUP.merge('cluster_parameters' => { 'accept' => [{ 'code' => 'comparison_due' }] }))
       server.apply_own_catalog
       as_root(member(1), 'SET wsrep_on = OFF; CREATE TABLE lab.left_out (id INT PRIMARY KEY)')
       expect planned('compare', exit_code: 2).include?('left_out'), 'compare does not name a missing table'
@@ -82,17 +82,12 @@ module Lab
     declare
   end
 
-  Scenario.define 'transfers-from-0.6.0', "after one agent run and no restart, a transfer suits the site's files" do
-    server.install_module(EarlierRelease.find('dbb36783'))
-    fresh_cluster
+  Scenario.define 'transfer-site-files', "a transfer suits the site's files, and rebuilds bring a missing table" do
+    formed_cluster(Scenario::BY_BACKUP)
     self.class.spoilt = true
-    declare_node(Scenario::DEFAULT_MEMBER)
-    expect_ok [orchestrator_run, *run_together]
     cluster.members.each { |machine| SiteHistory.give_files(machine, SiteHistory::FOR_OWN_TOOLS) }
-    server.install_module(Release.find)
     keep_ledger do |ledger|
-      expect_databases_untouched { expect_ok [orchestrator_run, *run_together] }
-      expect_everywhere "SELECT MAX(Super_priv) FROM mysql.user WHERE User LIKE 'galera_sst%'", /\AY\z/
+      expect_databases_untouched { expect_ok run_together }
       stop_for_full_transfers(3)
       wait_until_restored
       ledger.wait_for_rows(Scenario::ROWS)
@@ -100,7 +95,6 @@ module Lab
     expect_site_files
     expect_way_to_missing_table
   ensure
-    server.install_module(Release.find)
     declare
   end
 

@@ -67,7 +67,8 @@ module Lab
   end
 
   Scenario.define 'appliers-from-0.5.0', "one run takes back that release's applier threads, and keeps a user's" do
-    server.install_module(EarlierRelease.find('51c0743a'))
+    server.stop_orchestrator
+    server.install_module(EarlierRelease.find(Releases.commit('0.5.0')))
     fresh_cluster
     self.class.spoilt = true
     own = '/etc/mysql/mariadb.conf.d/99-own.cnf'
@@ -75,9 +76,17 @@ module Lab
     expect_ok [orchestrator_run, *run_together]
     expect_everywhere 'SELECT @@wsrep_slave_threads', /\A[2-8]\z/
 
-    server.install_module(Release.find)
+    keep_ledger do |ledger|
+      expect_databases_untouched { upgrade_halfway }
+      note 'the watchers recover the cluster while two members are too old'
+      cut(*cluster.members)
+      boot(*cluster.members)
+      wait_until_restored
+      ledger.wait_for_rows(Scenario::ROWS)
+      expect_wait_for_old_members
+      expect_databases_untouched { expect_ok run_together }
+    end
     expect_databases_untouched do
-      expect_ok [orchestrator_run, *run_together]
       found = asked_of_all('SELECT @@wsrep_slave_threads').values
       expect found == %w[1 1 3], "the members have #{found} appliers"
       expect_in_files 'wsrep_slave_threads', there: false
@@ -89,6 +98,7 @@ module Lab
       expect_everywhere "SHOW STATUS LIKE 'wsrep_applier_thread_count'", /\t1\z/
       keep_ledger(ledger: Workload.new(cluster.members)) { |workload| workload.wait_for_orders(30) }
     end
+    expect_planned_work_again
   ensure
     server.install_module(Release.find)
   end

@@ -3,7 +3,6 @@
 require 'json'
 require 'securerandom'
 require_relative '../doctor/cluster_checks'
-require_relative 'earlier_releases'
 require_relative 'health'
 require_relative 'job_summary'
 require_relative 'operator_errors'
@@ -93,11 +92,11 @@ module PuppetX
 
       # For a backup, each member decides by its duties. A comparison needs only a Synced server.
       def unavailable?(row)
-        %w[backup compare].include?(@task) ? Cli::EarlierReleases.row(row)['unavailable'] : row['health'] != 'healthy'
+        %w[backup compare].include?(@task) ? row['unavailable'] : row['health'] != 'healthy'
       end
 
       def reporting?(row)
-        Doctor::ClusterChecks.reporting?(Cli::EarlierReleases.row(row))
+        Doctor::ClusterChecks.reporting?(row)
       end
 
       def names(&condition)

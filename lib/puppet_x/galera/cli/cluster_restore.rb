@@ -10,7 +10,6 @@ module PuppetX
     class ClusterRestore
       # For a member to begin. Each of its requests to the repository has a limit of its own.
       PREVIEW_SECONDS = 600
-      CANNOT_SKIP = "A member has a release of this module without --skip: run 'puppet agent -t' on all members"
       UNCHANGED = 'The cluster keeps its data'
       RESTORED = 'RESTORED: the cluster serves the restored data. New writes can be restored only after the next backup'
 
@@ -27,8 +26,6 @@ module PuppetX
       def call(options)
         job('restore', options).submit(apply: false) # a refusal should come at once
         found = preview(options)
-        raise Puppet::Error, CANNOT_SKIP if options['target']['skip'] && !found['target']['skip']
-
         restore = job('restore', options.merge(found.slice('name', 'target')))
         word = restore.submit(apply: @apply)
         said = description(found, restore.overview) + word['said']
@@ -59,7 +56,6 @@ module PuppetX
         found
       end
 
-      # A member of release 0.3.0 gives no estimate.
       def description(found, overview)
         target = found['target']
         count = target['transactions'].to_i

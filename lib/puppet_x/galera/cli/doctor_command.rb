@@ -7,7 +7,6 @@ require_relative '../doctor/report'
 require_relative '../doctor/zone_check'
 require_relative '../system/duration'
 require_relative 'doctor_job'
-require_relative 'earlier_releases'
 
 module PuppetX
   module Galera
@@ -45,7 +44,7 @@ module PuppetX
         end
 
         def overview_of(cluster)
-          EarlierReleases.overview(@api.overviews(cluster, Health.new.max_age).first)
+          @api.overviews(cluster, Health.new.max_age).first
         end
 
         def report(cluster, results)

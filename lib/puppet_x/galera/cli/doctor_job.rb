@@ -33,11 +33,9 @@ module PuppetX
             status ? answer(row, status) : left_out(row)
           end
         rescue Puppet::Error => e
-          cause = e.cause
-          raise unless cause.is_a?(Plan::Operator::NotTaken)
+          raise unless e.cause.is_a?(Plan::Operator::NotTaken)
 
-          old = "the orchestrator has an earlier release; run 'puppet agent -t' there" if cause.code == 'malformed'
-          by_member { unchecked("not asked: #{old || e.message}", nil) }
+          by_member { unchecked("not asked: #{e.message}", nil) }
         end
 
         private
@@ -69,8 +67,7 @@ module PuppetX
           if !Doctor::ClusterChecks.reporting?(row)
             unchecked('no watcher reports', "check the machine and galera-watch, #{AGAIN}")
           elsif row['health'] == 'healthy' && row['planned'] != 'maintenance'
-            unchecked('has an earlier release of the module, or its last report is out of date',
-                      "run 'puppet agent -t' there, #{AGAIN}")
+            unchecked('its last report is out of date', "run 'puppet agent -t' there, #{AGAIN}")
           else
             unchecked('is in maintenance, or not known to be healthy', "bring it back into service, #{AGAIN}")
           end

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'time'
-require_relative 'earlier_releases'
+require_relative 'stored_event'
 
 module PuppetX
   module Galera
@@ -22,7 +22,7 @@ module PuppetX
         ORDER_ID = / (?:\d+\.\d+|\h{12})(?=,|(?: \w+)?\))/.freeze
 
         def self.of(stored)
-          event = EarlierReleases.event(stored)
+          event = StoredEvent.complete(stored)
           { 'time' => Time.at(event['at_ms'] / 1000).utc.iso8601, 'by' => event['by'], 'member' => event['member'],
             'text' => text(event) || event['text'], 'person' => event['person'], 'reason' => event['reason'] }
         end

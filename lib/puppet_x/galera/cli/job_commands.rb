@@ -103,11 +103,11 @@ module PuppetX
         Duration.seconds('--timeout', @options[:timeout] || DEFAULT_TIMEOUT)
       end
 
-      # The time is resolved here, since the members may have another time zone. Those of 0.3.0 refuse a fraction.
+      # The time is resolved here, since the members may have another time zone.
       def target
         given = @options.slice(:backup, *POSITIONS).transform_keys(&:to_s)
         time = Backup::Logs::Request.new(given).time
-        given.merge('until' => time&.iso8601(time.subsec.zero? ? 0 : 3)).compact
+        given.merge('until' => time&.iso8601(3)).compact
       rescue AdvisedError => e
         raise ArgumentError, e.message
       end

@@ -1,7 +1,5 @@
 # frozen_string_literal: true
 
-require_relative '../../plan/operator'
-
 module PuppetX
   module Galera
     module Cli
@@ -15,11 +13,6 @@ module PuppetX
           summary = text(request['task'], options)[0, MAX_LENGTH]
           word = yield(request.merge('summary' => summary))
           word.merge('said' => word['said'].reject.with_index { |answer, place| place == 1 && answer == summary })
-        rescue Puppet::Error => e
-          cause = e.cause
-          raise unless cause.is_a?(Plan::Operator::NotTaken) && cause.code == 'malformed'
-
-          yield(request) # the plan of release 0.3.0 takes no summary
         end
 
         def self.text(task, options)

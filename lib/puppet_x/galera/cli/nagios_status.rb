@@ -12,7 +12,7 @@ module PuppetX
       class NagiosStatus
         # The worst comes first.
         EXIT_CODES = { 'critical' => 2, 'warning' => 1, 'unknown' => 3, 'ok' => 0 }.freeze
-        # For entries without a severity, as a member and an orchestrator before 0.5.0 have them
+        # For entries without a severity, as a member's stored state has them
         BY_HEALTH = { 'failed' => 'critical', 'down' => 'critical', 'blocked' => 'critical', 'degraded' => 'warning',
                       'unknown' => 'unknown' }.freeze
 

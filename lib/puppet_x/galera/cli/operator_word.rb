@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 require_relative '../../plan/table'
-require_relative 'earlier_releases'
 require_relative 'operator_errors'
 
 module PuppetX
@@ -30,10 +29,6 @@ module PuppetX
         yield told['after']['variables'] if block_given?
         { 'cluster' => @cluster, 'member' => @member, 'done' => done, 'by' => told['by'], 'said' => told['answers'],
           'waits_for' => told['after']['waiting'].map { |one| one['text'] }, 'to_do_it' => (command unless done) }
-      end
-
-      def check_bootstrap
-        with_puppet_errors { Cli::EarlierReleases.check_bootstrap(@api.overviews(@cluster, 1).first) }
       end
 
       def self.text(word)

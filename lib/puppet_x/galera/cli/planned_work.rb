@@ -2,7 +2,6 @@
 
 require 'time'
 require_relative 'cluster_status'
-require_relative 'earlier_releases'
 require_relative 'operator_errors'
 require_relative 'operator_word'
 require_relative 'progress'
@@ -173,7 +172,7 @@ module PuppetX
       def await_updates
         current = lambda do |overview|
           overview['members'].none? do |row|
-            (Cli::EarlierReleases.row(row)['announcement_due'] || row['pause'] == 'ending') && !row['run_obstacle']
+            (row['announcement_due'] || row['pause'] == 'ending') && !row['run_obstacle']
           end
         end
         with_puppet_errors do
@@ -183,7 +182,7 @@ module PuppetX
 
       # The plan knows only what agent runs have reported, and watchers know more.
       def unavailable
-        rows.select { |row| Cli::EarlierReleases.row(row)['unavailable'] }.map { |row| row['certname'] }
+        rows.select { |row| row['unavailable'] }.map { |row| row['certname'] }
       end
 
       def rows

@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 require_relative '../../plan/table'
-require_relative 'earlier_releases'
 
 module PuppetX
   module Galera
@@ -50,7 +49,7 @@ module PuppetX
 
       # Why no agent run starts there by itself
       def hint(member)
-        obstacle = Cli::EarlierReleases.run_obstacle(member) if needs_run?(member)
+        obstacle = member['run_obstacle'] if needs_run?(member)
         obstacle ? "; #{obstacle}" : ''
       end
 

@@ -41,7 +41,6 @@ module PuppetX
 
         private
 
-        # Only an orchestrator of 0.7.0 or later chooses one.
         def step_lines
           step = @cluster['step'] or return []
           ["now#{" (#{step['members'].join(', ')})" if step['members'].any?}: #{step['text']}"]

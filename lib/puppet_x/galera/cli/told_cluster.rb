@@ -2,7 +2,6 @@
 
 require 'time'
 require_relative 'backup_status'
-require_relative 'earlier_releases'
 require_relative 'health'
 
 module PuppetX
@@ -13,7 +12,7 @@ module PuppetX
       ENTRY = %w[code severity cause health member text detail for risk next].freeze
 
       def initialize(overview, now: Time.now)
-        @overview = Cli::EarlierReleases.overview(overview)
+        @overview = overview
         @now = now
       end
 

@@ -101,8 +101,7 @@ module PuppetX
         outline_only? ? all.select { |key| Description.outline?(key) } : all
       end
 
-      # Known after the first barrier. Releases up to 0.4.0 send no format, and even a minor release of MariaDB may
-      # print a definition differently.
+      # Known after the first barrier. Even a minor release of MariaDB may print a definition differently.
       def outline_only?
         @formats ||= @exchange.read('format').values_at(*@members).uniq
         @formats.size > 1

@@ -68,7 +68,7 @@ module PuppetX
           @awaited = text
         end
 
-        # Unlike the stop, this cuts only the long work. It is repeated because a watcher of 0.4.0 may clear the flag.
+        # Unlike the stop, this cuts only the long work.
         def force_handover
           row = WriterRow.new(@server, FORCED_HANDOVER_SECONDS)
           wait(FORCED_HANDOVER_SECONDS) { unfinished_handover&.tap { row.force_handover } || remaining_clients(1) }

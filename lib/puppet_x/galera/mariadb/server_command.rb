@@ -86,7 +86,7 @@ module PuppetX
         ServerProgram.of_unit(unit['FragmentPath'].to_s) || ServerProgram.path
       end
 
-      # The words that put a command under files/run-recovery. The catalog of an earlier release does not install it.
+      # The words that put a command under files/run-recovery. It is missing until the catalog has installed it.
       def recovery_wrapper
         path = script('run-recovery')
         path ? ['bash', path] : []

@@ -43,7 +43,7 @@ module PuppetX
         "#{name}:#{secret}"
       end
 
-      # Up to release 0.6.0, an account could only copy, and its password could expire.
+      # Whether the account exists, and lacks a privilege that a transfer needs
       def outdated?(server)
         exist?(server) && SstAccount.missing_privileges(server.execute("SHOW GRANTS FOR #{quoted};\n")).any?
       end

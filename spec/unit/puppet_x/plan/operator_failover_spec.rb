@@ -67,15 +67,15 @@ RSpec.describe PuppetX::Plan::Operator, 'with several orchestrators' do
   end
 
   it 'repeats an input that a standby refused' do
-    answers.update('a' => [active, standby], 'b' => [active])
+    answers.update('a' => [active, active, standby], 'b' => [active])
     operator.order('c', 'starts', true)
-    expect(asked).to eq(['POST a', 'POST b'])
+    expect(asked).to eq(['GET a', 'POST a', 'POST b'])
   end
 
   it 'does not repeat an input that got no answer' do
-    answers.update('a' => [active, [:off]], 'b' => [active])
+    answers.update('a' => [active, active, [:off]], 'b' => [active])
     expect { operator.order('c', 'starts', true) }.to raise_error(described_class::Failed)
-    expect(asked).to eq(['POST a'])
+    expect(asked).to eq(['GET a', 'POST a'])
   end
 
   it "uses the Puppet Server's address if only that one leads to this host's orchestrator" do

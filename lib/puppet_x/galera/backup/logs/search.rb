@@ -142,7 +142,6 @@ module PuppetX
             count.zero? ? fields : fields.merge(replay_fields(backup, goal, position), 'transactions' => count)
           end
 
-          # A member with release 0.3.0 cannot skip. It fails without 'after', instead of restoring other rows.
           def replay_fields(backup, goal, position)
             newest = @request.latest? ? goal.history.newest_seqno : plain(backup)['newest_seqno']
             {

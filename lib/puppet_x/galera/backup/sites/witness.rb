@@ -14,7 +14,7 @@ module PuppetX
         # Its watcher answers for it on the health port (native/watch/health/fence_witness.h).
         #
         # A member of another cluster may have taken over a listed address, so the question names the cluster and the
-        # repository's id. Release 0.7.0 names only the backup, so it neither gets nor gives an answer that counts.
+        # repository's id.
         class Witness
           DIRECTORY = '/run/galera-member'
           WATCHER_UNIT = '/etc/systemd/system/galera-watch.service'
@@ -73,7 +73,7 @@ module PuppetX
             FileUtils.rm_f(Dir.glob(File.join(@directory, "fence-open-#{@name}{,.*}")))
           end
 
-          # Watchers before 0.7.0 answer 200 for any path.
+          # The status proves nothing: another health check on that port may answer 200 for any path.
           def confirms?(host, port, id)
             Timeout.timeout(SECONDS) do
               no_proxy = nil # by default, Net::HTTP would use the environment's http_proxy

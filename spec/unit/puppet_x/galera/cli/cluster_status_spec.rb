@@ -6,7 +6,8 @@ require 'puppet_x/galera/cli/cluster_status'
 RSpec.describe PuppetX::Galera::ClusterStatus do
   let(:overview) do
     { 'cluster' => 'c1', 'health' => 'healthy', 'state' => 'born', 'size' => 2, 'problems' => [], 'waits' => [],
-      'decisions' => [], 'members' => [member('db1', 0, 'galera::leader'), member('db2', 1, 'galera::follower')] }
+      'notices' => [], 'accepted' => [], 'decisions' => [],
+      'members' => [member('db1', 0, 'galera::leader'), member('db2', 1, 'galera::follower')] }
   end
   let(:api) { instance_double(PuppetX::Plan::Operator) }
 

@@ -25,7 +25,7 @@ RSpec.describe PuppetX::Galera::JobCommands do
   def overview(*changes, health: 'healthy')
     members = changes.each_with_index.map do |change, index|
       { 'certname' => "db#{index + 1}", 'role' => index, 'state' => 'Primary/Synced', 'health' => 'healthy',
-        'watched' => true, 'position' => 'U:50' }.merge(change)
+        'watched' => true, 'reporting' => true, 'position' => 'U:50' }.merge(change)
     end
     { 'cluster' => 'c1', 'health' => health, 'members' => members }
   end
@@ -50,7 +50,7 @@ RSpec.describe PuppetX::Galera::JobCommands do
   end
 
   it 'does not wait for members whose watchers have gone silent' do
-    news overview(*[{ 'run_obstacle' => 'it does not report, check the machine' }] * 2)
+    news overview(*[{ 'reporting' => false }] * 2)
     expect { command.backup }.to raise_error(/failed on db1, db2: the member no longer reports/)
   end
 
@@ -104,12 +104,6 @@ RSpec.describe PuppetX::Galera::JobCommands do
     news overview(job('preview', 'running'), {}), previewed, overview({}, {})
     expect(command.restore).to include('target' => target)
     expect { command.restore }.to raise_error(/No member has begun/)
-  end
-
-  it 'does not restore if an older member has ignored --skip' do
-    news previewed
-    expect { command(latest: true, skip: '7', yes: true).restore }.to raise_error(/release .* without --skip/)
-    expect(requests.map(&:first)).to eq(['preview'])
   end
 
   it 'restores exactly what the preview has found, and waits until the new data serves' do

@@ -13,7 +13,7 @@ RSpec.describe PuppetX::Galera::PlannedWork do
 
   def overview(*members, health: 'healthy')
     { 'cluster' => 'c1', 'health' => health, 'state' => 'born', 'size' => 2, 'problems' => [], 'waits' => [],
-      'decisions' => [], 'members' => members }
+      'notices' => [], 'accepted' => [], 'decisions' => [], 'members' => members }
   end
 
   def member(number, **changes)
@@ -31,7 +31,7 @@ RSpec.describe PuppetX::Galera::PlannedWork do
   end
 
   it 'names the members that do not serve, and waits until the one in maintenance has stopped' do
-    allow(api).to receive(:overviews).and_return([overview(member(1), member(2, health: 'unknown'))])
+    allow(api).to receive(:overviews).and_return([overview(member(1), member(2, unavailable: true))])
     news overview(member(1, planned: 'maintenance')), overview(member(1, state: 'stopping', health: 'maintenance')),
          overview(member(1, state: 'maintenance', health: 'maintenance'))
     expect(work.begin_maintenance('db1', reason: 'disks', ends_at: nil)).to include('finished' => true, 'status' => nil)
@@ -51,10 +51,11 @@ RSpec.describe PuppetX::Galera::PlannedWork do
   end
 
   it 'says what to do for a member whose agent does not run by itself' do
-    members = [member(1, planned: 'stop', watched: false), member(2, planned: 'stop', run: 'stop', agent: 'disabled')]
+    members = [member(1, planned: 'stop', run_obstacle: 'it has no watcher'),
+               member(2, planned: 'stop', run: 'stop', run_obstacle: 'its agent is disabled')]
     news overview(*members), overview(health: 'stopped')
     work.stop
-    expect(out.string.lines).to match([/\Adb1: .*no watcher, run 'puppet agent -t'/, /\Adb2: .*agent --enable/])
+    expect(out.string.lines).to match([/\Adb1: .*; it has no watcher/, /\Adb2: .*; its agent is disabled/])
   end
 
   it 'prints no control characters of a member' do

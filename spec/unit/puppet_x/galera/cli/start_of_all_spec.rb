@@ -10,7 +10,7 @@ RSpec.describe PuppetX::Galera::StartOfAll do
 
   def overview(health, *members)
     { 'cluster' => 'c1', 'health' => health, 'state' => 'born', 'size' => 1, 'problems' => [], 'waits' => [],
-      'decisions' => [], 'members' => members }
+      'notices' => [], 'accepted' => [], 'decisions' => [], 'members' => members }
   end
 
   def member(state, health = 'degraded', **more)
@@ -35,12 +35,11 @@ RSpec.describe PuppetX::Galera::StartOfAll do
   end
 
   it 'says what an operator has to do for a member that nobody starts' do
-    allow(api).to receive(:news).and_return([1, overview('down', member('stopped', agent: 'disabled'))],
-                                            [2, overview('down', member('stopped', watched: false))],
+    allow(api).to receive(:news).and_return([1, overview('down', member('stopped', run_obstacle: 'enable it'))],
+                                            [2, overview('down', member('stopped', run_obstacle: 'run it'))],
                                             [3, overview('healthy')])
     start
-    expect(out.string.lines[1..]).to eq(["db1: stopped; its agent is disabled, run 'puppet agent --enable' there\n",
-                                         "db1: stopped; it has no watcher, run 'puppet agent -t' there\n"])
+    expect(out.string.lines[1..]).to eq(["db1: stopped; enable it\n", "db1: stopped; run it\n"])
   end
 
   it 'does not wait for a member that was excluded' do

@@ -81,8 +81,8 @@ RSpec.describe PuppetX::Galera::Sealed do
     expect { described_class.open(lines.join) }.to raise_error(Puppet::Error, /encrypted message was modified/)
   end
 
-  # As members of release 0.1.0 seal and open it, by the program openssl, which can do so from version 3 on.
-  it 'is exchanged with members of an older release', if: Open3.capture2('openssl', 'version').first =~ /\A\S+ [3-9]/ do
+  # A store of 0.1.0 has a secret that this program has sealed. It can do so from version 3 on.
+  it 'is exchanged with the program openssl', if: Open3.capture2('openssl', 'version').first =~ /\A\S+ [3-9]/ do
     files = %i[hostcert hostprivkey].map { |setting| Puppet[setting] }
     theirs = %w[-keyopt rsa_padding_mode:oaep -keyopt rsa_oaep_md:sha256]
     sealed, = Open3.capture2('openssl', 'cms', '-encrypt', '-binary', '-aes-256-gcm', '-outform', 'PEM',

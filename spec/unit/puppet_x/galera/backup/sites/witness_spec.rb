@@ -38,7 +38,7 @@ RSpec.describe PuppetX::Galera::Backup::Sites::Witness do
     expect(flags).to eq([])
   end
 
-  it 'needs a health port, and more than the 200 of an older watcher' do
+  it 'needs a health port, and more than the status 200' do
     witness.record { nil }
     expect(witness.any?(%w[127.0.0.1])).to be false
     expect(confirmed_by_fake_watcher?('')).to be false
