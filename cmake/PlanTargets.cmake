@@ -75,6 +75,19 @@ find_path(CLI11_INCLUDE_DIR CLI/CLI.hpp REQUIRED)
 add_library(plan_cli11 INTERFACE)
 target_include_directories(plan_cli11 SYSTEM INTERFACE ${CLI11_INCLUDE_DIR})
 
+# Abseil's CMake package offers only the shared libraries. Debian compiles the static ones without -fPIC; they still link
+# into the extension, because its version script makes their symbols local.
+add_library(plan_abseil INTERFACE)
+set(abseil_parts time time_zone strings strings_internal int128 throw_delegate raw_logging_internal)
+find_package(absl REQUIRED)
+if(TARGET absl::string_view)  # part of absl::strings in Debian 12
+  list(INSERT abseil_parts 4 string_view)
+endif()
+foreach(part ${abseil_parts})
+  find_library(ABSEIL_${part} libabsl_${part}.a REQUIRED)
+  target_link_libraries(plan_abseil INTERFACE ${ABSEIL_${part}})
+endforeach()
+
 function(plan_layer name)
   cmake_parse_arguments(ARG "" "" "SOURCES;DEPENDS;SYSTEM" ${ARGN})
   add_library(plan_${name} STATIC ${ARG_SOURCES})

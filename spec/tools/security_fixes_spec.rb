@@ -52,6 +52,12 @@ RSpec.describe 'security fixes in a release' do
     expect(tool('security-fixes', 'check')).to eq(['', true])
   end
 
+  it 'fetches the versions again if the cache lacks a library' do
+    debian_has
+    file(cache, File.readlines(cache).grep_v(/\Alibabsl-dev /).join)
+    expect(tool('security-fixes', 'check')).to match([/fake apt-get.*cannot fetch/m, false])
+  end
+
   %w[build-release build-packages].each do |name|
     it "stops #{name} where Debian has a newer revision of a library" do
       debian_has('libssl-dev' => "#{installed['libssl-dev']}+deb12u99")
