@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include <absl/strings/str_cat.h>
 #include <boost/json/serialize.hpp>
 
 #include "base/assert.h"
@@ -27,12 +28,8 @@ constexpr unsigned kEmptyPollsAllowed = 3;
 constexpr std::size_t kBodyBytes = 1024 * 1024;
 
 std::string make_incarnation(const Random& random) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  std::string text;
-  for (const std::uint64_t half : {random(), random()}) {
-    for (unsigned shift = 0; shift < 64; shift += 4) text += kDigits[(half >> shift) & 15U];
-  }
-  return text;
+  const std::uint64_t first = random(), second = random();
+  return absl::StrCat(absl::Hex(first, absl::kZeroPad16), absl::Hex(second, absl::kZeroPad16));
 }
 
 // From half of `delay` to all of it, so that members that lost one orchestrator do not come back as one.

@@ -1,8 +1,6 @@
 #include "agent/json.h"
 
-#include <array>
-#include <ctime>
-
+#include <absl/time/time.h>
 #include <boost/json/serialize.hpp>
 
 #include "values/json.h"
@@ -157,11 +155,7 @@ json::value reason_part(const values::Value& reason, std::string_view name) {
 }
 
 std::string iso_time(engine::Instant at) {
-  const std::time_t seconds = std::chrono::system_clock::to_time_t(at);
-  std::tm parts{};
-  gmtime_r(&seconds, &parts);
-  std::array<char, 32> text{};
-  return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%dT%H:%M:%SZ", &parts)};
+  return absl::FormatTime("%Y-%m-%dT%H:%M:%SZ", absl::FromChrono(at), absl::UTCTimeZone());
 }
 
 json::array waiting_json(const Report& report) {

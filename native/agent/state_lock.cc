@@ -57,37 +57,27 @@ bool write_holder(int descriptor) {
 
 }  // namespace
 
-StateLock::StateLock(std::string path, int descriptor) : path_(std::move(path)), descriptor_(descriptor), owner_(getpid()) {}
-
-StateLock::StateLock(StateLock&& other) noexcept
-    : path_(std::move(other.path_)), descriptor_(std::exchange(other.descriptor_, -1)), owner_(other.owner_) {}
+StateLock::StateLock(std::string path, Descriptor descriptor) : path_(std::move(path)), descriptor_(std::move(descriptor)), owner_(getpid()) {}
 
 StateLock::~StateLock() {
-  if (descriptor_ < 0) return;
+  if (!descriptor_.valid()) return;
   // A child that was forked shares the lock: to close the descriptor there releases nothing, and here it would not
   // suffice as long as the child lives.
   if (getpid() == owner_) {
     unlink(path_.c_str());
-    flock(descriptor_, LOCK_UN);
+    flock(descriptor_.get(), LOCK_UN);
   }
-  close(descriptor_);
 }
 
 Result<StateLock> StateLock::take(const std::string& state_file, const std::string& resource) {
   const std::string path = state_file + ".lock";
   for (int attempt = 0; attempt < kAttempts; ++attempt) {
-    const int descriptor = open_file(path);
-    if (descriptor < 0) return failure("open the lock", path);
-    if (flock(descriptor, LOCK_EX | LOCK_NB) != 0) {
-      Error error = errno == EWOULDBLOCK ? busy(resource, descriptor, path) : failure("lock", path);
-      close(descriptor);
-      return error;
-    }
-    if (!is_in_place(descriptor, path)) {
-      close(descriptor);
-      continue;
-    }
-    StateLock lock(path, descriptor);
+    Descriptor file(open_file(path));
+    if (!file.valid()) return failure("open the lock", path);
+    const int descriptor = file.get();
+    if (flock(descriptor, LOCK_EX | LOCK_NB) != 0) return errno == EWOULDBLOCK ? busy(resource, descriptor, path) : failure("lock", path);
+    if (!is_in_place(descriptor, path)) continue;
+    StateLock lock(path, std::move(file));
     if (!write_holder(descriptor)) return failure("write", path);
     return lock;
   }

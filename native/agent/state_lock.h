@@ -5,6 +5,7 @@
 
 #include <sys/types.h>
 
+#include "base/descriptor.h"
 #include "base/result.h"
 
 namespace plan::agent {
@@ -14,15 +15,15 @@ class StateLock {
   // Error "agent.busy" when another run holds it, naming that process; "agent.file" when there can be no such file.
   // A file that a killed process left behind is no obstacle.
   static Result<StateLock> take(const std::string& state_file, const std::string& resource);
-  StateLock(StateLock&& other) noexcept;
+  StateLock(StateLock&& other) noexcept = default;
   StateLock& operator=(StateLock&&) = delete;
   // Gives it back and removes the file. In a forked child: nothing, the lock is the parent's.
   ~StateLock();
 
  private:
-  StateLock(std::string path, int descriptor);
+  StateLock(std::string path, Descriptor descriptor);
   std::string path_;
-  int descriptor_;
+  Descriptor descriptor_;
   pid_t owner_;
 };
 

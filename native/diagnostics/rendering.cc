@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "base/utf8.h"
 #include "diagnostics/diagnostic.h"
 
 namespace plan::diagnostics {
@@ -17,12 +18,10 @@ std::string_view word(Severity severity) {
   return {};
 }
 
-bool continues_code_point(char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U; }
-
 bool is_longer(std::string_view line, std::size_t columns) {
   std::size_t count = 0;
   for (const char byte : line) {
-    if (!continues_code_point(byte) && ++count > columns) return true;
+    if (Utf8::is_lead(byte) && ++count > columns) return true;
   }
   return false;
 }
@@ -30,7 +29,7 @@ bool is_longer(std::string_view line, std::size_t columns) {
 // Where the column that is `columns` before the one at `at` begins.
 std::size_t back(std::string_view line, std::size_t at, std::size_t columns) {
   while (at > 0 && columns > 0) {
-    if (!continues_code_point(line[--at])) --columns;
+    if (Utf8::is_lead(line[--at])) --columns;
   }
   return at;
 }
@@ -38,7 +37,7 @@ std::size_t back(std::string_view line, std::size_t at, std::size_t columns) {
 // So many columns; control characters and tabs become one blank, so that the caret stays below.
 void append_columns(std::string& out, std::string_view text, std::size_t columns) {
   for (const char byte : text) {
-    if (!continues_code_point(byte) && columns-- == 0) return;
+    if (Utf8::is_lead(byte) && columns-- == 0) return;
     out += static_cast<unsigned char>(byte) < 0x20 ? ' ' : byte;
   }
 }
@@ -54,11 +53,11 @@ Span visible(Span span, const Sources& sources) {
   std::uint32_t end = std::min(std::max(span.end, begin), size);
   if (begin == size || text[begin] == '\n' || text[begin] == '\r') {
     while (begin > 0 && (begin == size || is_blank(text[begin]))) --begin;
-    while (begin > 0 && continues_code_point(text[begin])) --begin;
+    while (begin > 0 && Utf8::is_trail(text[begin])) --begin;
     end = begin;
   }
   if (end == begin && begin < size) ++end;
-  while (end < size && continues_code_point(text[end])) ++end;
+  while (end < size && Utf8::is_trail(text[end])) ++end;
   const std::size_t line_end = text.substr(begin, end - begin).find_first_of("\r\n");
   if (line_end != std::string_view::npos && line_end > 0) end = begin + static_cast<std::uint32_t>(line_end);
   return {span.source, begin, end};

@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include <boost/algorithm/string/trim.hpp>
+
 #include "base/assert.h"
+#include "base/utf8.h"
 
 namespace plan::diagnostics {
 namespace {
-
-bool continues_code_point(char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U; }
 
 std::vector<std::uint32_t> find_line_starts(std::string_view text) {
   std::vector<std::uint32_t> starts{0};
@@ -52,7 +53,7 @@ std::vector<std::uint32_t> Sources::count_characters(std::string_view text) {
   std::uint32_t count = 0;
   for (std::size_t i = 0; i < text.size(); ++i) {
     if (i % kBlock == 0) counts.push_back(count);
-    if (!continues_code_point(text[i])) ++count;
+    if (Utf8::is_lead(text[i])) ++count;
   }
   counts.push_back(count);      // so that the end of the text has a block, too
   return counts;
@@ -62,7 +63,7 @@ std::uint32_t Sources::characters_before(const File& file, std::size_t offset) {
   if (offset == file.text.size()) return file.characters.back();
   std::uint32_t count = file.characters[offset / kBlock];
   for (std::size_t i = offset - offset % kBlock; i < offset; ++i) {
-    if (!continues_code_point(file.text[i])) ++count;
+    if (Utf8::is_lead(file.text[i])) ++count;
   }
   return count;
 }
@@ -84,9 +85,8 @@ std::string Sources::comment_over(Span span) const {
     std::string_view text = line(span.source, at);
     const std::size_t hash = text.find_first_not_of(" \t");
     if (hash == std::string_view::npos || text[hash] != '#') break;
-    text.remove_prefix(hash + 1);
-    const std::size_t first = text.find_first_not_of(" \t");
-    if (first != std::string_view::npos) lines.push_back(text.substr(first, text.find_last_not_of(" \t") + 1 - first));
+    text = boost::trim_copy_if(text.substr(hash + 1), boost::is_any_of(" \t"));
+    if (!text.empty()) lines.push_back(text);
   }
   std::string comment;
   for (auto text = lines.rbegin(); text != lines.rend(); ++text) {

@@ -1,10 +1,10 @@
 #include "engine/nodes.h"
 
 #include <algorithm>
-#include <cctype>
 
 #include "engine/code.h"
 #include "engine/nodes_control.h"
+#include "types/text.h"
 #include "types/uri.h"
 
 namespace plan::engine {
@@ -95,13 +95,6 @@ class Arguments {
   Value one_;
   std::vector<Value> many_;
 };
-
-std::string lower(std::string_view text) {
-  std::string result(text);
-  std::transform(result.begin(), result.end(), result.begin(),
-                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  return result;
-}
 
 Value new_resource(const std::string& type, const std::vector<Value>& arguments) {
   if (arguments.size() != 1 || !arguments[0].is(Kind::hash)) {
@@ -288,7 +281,7 @@ Value NewNode::evaluate(Frame& frame) const {
     if (arguments.size() > 1 || (arguments.size() == 1 && !arguments[0].is(Kind::hash))) {
       throw EvaluationError("ARITY_MISMATCH", made.name + ".new takes at most one hash of parameters");
     }
-    return frame.evaluation.process().make(lower(made.name), arguments.empty() ? Value::undef() : arguments[0]);
+    return frame.evaluation.process().make(types::ascii_downcase(made.name), arguments.empty() ? Value::undef() : arguments[0]);
   }
   const Value result = charged(frame, functions::convert(made, arguments));
   if (!lambda_) return result;

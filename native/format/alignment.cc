@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "base/utf8.h"
+
 namespace plan::format {
 
 namespace {
@@ -78,10 +80,6 @@ bool is_bare(const Outline& outline, const Line& line) {
          outline.pieces[line.begin + 1].kind == TokenKind::left_arrow;
 }
 
-std::size_t characters(std::string_view text) {
-  return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
-}
-
 class Aligner {
  public:
   Aligner(const Outline& outline, std::vector<std::size_t>& spaces) : outline_(outline), spaces_(spaces) {
@@ -123,7 +121,7 @@ class Aligner {
     std::size_t width = 0;
     for (std::size_t i = outline_.lines[line].begin; i < piece; ++i) {
       if (outline_.pieces[i].text.find('\n') != std::string_view::npos) return kNone;
-      width += spaces_[i] + characters(outline_.pieces[i].text);
+      width += spaces_[i] + count_code_points(outline_.pieces[i].text);
     }
     return width;
   }

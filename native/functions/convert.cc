@@ -7,6 +7,7 @@
 #include <cmath>
 #include <cstdlib>
 
+#include "base/utf8.h"
 #include "base/work.h"
 #include "functions/support.h"
 #include "types/regex.h"
@@ -111,12 +112,9 @@ std::string utf8_character(std::int64_t code_point) {
   if (code_point < 0 || code_point > 0x10FFFF || (code_point >= 0xD800 && code_point <= 0xDFFF)) {
     bad_argument(std::to_string(code_point) + " is no character");
   }
-  const auto point = static_cast<std::uint32_t>(code_point);
-  const auto low = [&](int shift) { return static_cast<char>(0x80 | (point >> shift & 0x3F)); };
-  if (point < 0x80) return {static_cast<char>(point)};
-  if (point < 0x800) return {static_cast<char>(0xC0 | point >> 6), low(0)};
-  if (point < 0x10000) return {static_cast<char>(0xE0 | point >> 12), low(6), low(0)};
-  return {static_cast<char>(0xF0 | point >> 18), low(12), low(6), low(0)};
+  std::string character;
+  append_utf8(character, static_cast<std::uint32_t>(code_point));
+  return character;
 }
 
 namespace {

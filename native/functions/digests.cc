@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include <absl/strings/escaping.h>
 #include <openssl/evp.h>
 
 #include "functions/support.h"
@@ -27,13 +28,7 @@ std::string digest_of(std::string_view name, std::string_view text, const EVP_MD
   if (EVP_Digest(text.data(), text.size(), digest.data(), &size, algorithm, nullptr) != 1) {
     bad_argument(std::string(name) + "(): OpenSSL refuses this digest here");   // as it does with MD5 in FIPS mode
   }
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  std::string out;
-  for (unsigned int i = 0; i < size; ++i) {
-    out += kDigits[digest[i] >> 4U];
-    out += kDigits[digest[i] & 15U];
-  }
-  return out;
+  return absl::BytesToHexString({reinterpret_cast<const char*>(digest.data()), size});
 }
 
 Value hexadecimal(std::string_view name, Arguments arguments, const EVP_MD* algorithm) {

@@ -4,6 +4,7 @@
 #include <istream>
 #include <ostream>
 
+#include <boost/algorithm/string/trim.hpp>
 #include <boost/json/serialize.hpp>
 
 #include "types/text.h"
@@ -31,11 +32,6 @@ Result<std::optional<std::string>> read_line(std::istream& stream) {
   }
   if (!line.empty()) return broken("the input ends within a header");
   return std::optional<std::string>();
-}
-
-std::string trimmed(std::string_view text) {
-  const std::size_t first = text.find_first_not_of(" \t");
-  return first == std::string_view::npos ? std::string() : std::string(text.substr(first, text.find_last_not_of(" \t") + 1 - first));
 }
 
 Result<std::size_t> read_length(const std::string& value) {
@@ -70,7 +66,7 @@ Result<std::optional<std::string>> read_message(std::istream& stream) {
     const std::size_t colon = header.find(':');
     if (colon == std::string::npos) return broken("a header has no colon");
     const std::string name = types::ascii_downcase(header.substr(0, colon));
-    const std::string value = trimmed(std::string_view(header).substr(colon + 1));
+    const std::string value = boost::trim_copy_if(header.substr(colon + 1), boost::is_any_of(" \t"));
     if (name == "content-length") {
       const Result<std::size_t> read = read_length(value);
       if (!read) return read.error();

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/utf8.h"
+
 namespace plan::language_server {
 
 namespace {
@@ -23,7 +25,7 @@ Lines::Lines(std::string_view text, Encoding encoding) : text_(text), encoding_(
 std::uint32_t Lines::units(std::size_t at) const {
   const auto byte = static_cast<unsigned char>(text_[at]);
   if (encoding_ == Encoding::utf8) return 1;
-  if ((byte & 0xC0U) == 0x80U) return 0;
+  if (Utf8::is_trail(text_[at])) return 0;
   return byte >= 0xF0U ? 2 : 1;
 }
 
@@ -48,7 +50,7 @@ std::size_t Lines::offset(Position position) const {
   std::uint32_t passed = 0;
   while (at < end) {
     std::size_t next = at + 1;
-    while (next < end && (static_cast<unsigned char>(text_[next]) & 0xC0U) == 0x80U) ++next;
+    while (next < end && Utf8::is_trail(text_[next])) ++next;
     std::uint32_t width = 0;
     for (std::size_t byte = at; byte < next; ++byte) width += units(byte);
     if (passed + width > position.character) break;

@@ -2,9 +2,8 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
-#include <sstream>
 
+#include "base/files.h"
 #include "values/json.h"
 #include "yaml/yaml.h"
 
@@ -25,11 +24,8 @@ Result<boost::json::value> read_document(const std::string& path) {
 }  // namespace
 
 Result<std::string> read_file(const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
-  std::ostringstream text;
-  if (file) text << file.rdbuf();
-  if (!file) return Error{"config.unreadable", path + ": cannot be read"};
-  return std::move(text).str();
+  if (auto text = plan::read_file(path)) return std::move(*text);
+  return Error{"config.unreadable", path + ": cannot be read"};
 }
 
 Result<Declarations> read_declarations(const std::string& directory) {

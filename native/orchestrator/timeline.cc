@@ -4,6 +4,7 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "base/utf8.h"
 #include "values/json.h"
 
 namespace plan::orchestrator {
@@ -11,7 +12,7 @@ namespace plan::orchestrator {
 std::string clipped(std::string text, std::size_t bytes) {
   if (text.size() <= bytes) return text;
   std::size_t end = bytes;
-  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) --end;
+  while (end > 0 && Utf8::is_trail(text[end])) --end;
   return text.substr(0, end) + "…";
 }
 

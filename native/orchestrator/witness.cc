@@ -10,7 +10,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "orchestrator/store/files.h"
+#include "base/files.h"
 
 namespace plan::orchestrator {
 
@@ -55,15 +55,11 @@ Result<FileWitness> FileWitness::open(std::string path) {
 }
 
 Status FileWitness::append(const std::string& line) const {
-  const int file = ::open(path_.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
-  if (file < 0) return write_error(path_);
+  const Descriptor file(::open(path_.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600));
   // The leading newline ends a line that a crash or a full disk has cut.
-  Status status = Done{};
-  if (!write_all(file, "\n" + line + "\n")) status = write_error(path_);
-  else if (::fsync(file) != 0) status = witness_error(path_);
-  ::close(file);
-  if (status && !sync_directory_of(path_)) status = witness_error(path_);
-  return status;
+  if (!file.valid() || !write_all(file.get(), "\n" + line + "\n")) return write_error(path_);
+  if (::fsync(file.get()) != 0 || !sync_directory_of(path_)) return witness_error(path_);
+  return Done{};
 }
 
 Status FileWitness::remember(std::string_view resource) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include <CLI/CLI.hpp>
+#include <absl/strings/str_join.h>
 
 #include "planctl/sources.h"
 
@@ -38,12 +39,6 @@ std::vector<Known> commands(const CLI::App& app) {
 // What may follow an option, where that is one of a few words.
 constexpr std::pair<const char*, const char*> kValues[] = {{"--trace", "text json"}, {"--format", "dot svg"}};
 
-std::string joined(const std::vector<std::string>& words) {
-  std::string result;
-  for (const std::string& word : words) result += (result.empty() ? "" : " ") + word;
-  return result;
-}
-
 void bash(const std::vector<Known>& all) {
   std::string names;
   for (const Known& command : all) names += (names.empty() ? "" : " ") + command.name;
@@ -63,7 +58,7 @@ void bash(const std::vector<Known>& all) {
   for (const Known& command : all) {
     if (command.subcommands.empty()) continue;
     std::cout << "  [[ $COMP_CWORD -eq 2 && ${COMP_WORDS[1]} == " << command.name << " && $word != -* ]] && words='"
-              << joined(command.subcommands) << "'\n";
+              << absl::StrJoin(command.subcommands, " ") << "'\n";
   }
   std::cout << "  mapfile -t COMPREPLY < <(compgen -W \"$words\" -- \"$word\")\n}\ncomplete -o default -o bashdefault -F _planctl planctl\n";
 }
@@ -86,7 +81,7 @@ void fish(const std::vector<Known>& all) {
       std::cout << '\n';
     }
     if (command.subcommands.empty()) continue;
-    const std::string words = joined(command.subcommands);
+    const std::string words = absl::StrJoin(command.subcommands, " ");
     std::cout << "complete -c planctl -n '__fish_seen_subcommand_from " << command.name
               << "; and not __fish_seen_subcommand_from " << words << "' -f -a " << single_quoted(words) << '\n';
   }
@@ -114,7 +109,7 @@ void zsh(const std::vector<Known>& all) {
       }
       std::cout << ' ' << single_quoted(spec);
     }
-    if (!command.subcommands.empty()) std::cout << " '1:command:(" << joined(command.subcommands) << ")'";
+    if (!command.subcommands.empty()) std::cout << " '1:command:(" << absl::StrJoin(command.subcommands, " ") << ")'";
     std::cout << " '*:file:_files' ;;\n";
   }
   std::cout << "  esac\n}\n[[ $zsh_eval_context[-1] == loadautofunc ]] && _planctl \"$@\" || compdef _planctl planctl\n";

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include <absl/strings/str_join.h>
 #include <boost/json/serialize.hpp>
 
 #include "planctl/trace.h"
@@ -82,9 +83,7 @@ std::string condition_text(const trial::Condition& condition) {
 // One, or a list in one line.
 std::string list_text(const std::vector<std::string>& items) {
   if (items.size() == 1) return items.front();
-  std::string all;
-  for (const std::string& one : items) all += (all.empty() ? "" : ", ") + one;
-  return "[" + all + "]";
+  return "[" + absl::StrJoin(items, ", ") + "]";
 }
 
 }  // namespace

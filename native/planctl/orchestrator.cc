@@ -1,10 +1,10 @@
 #include "planctl/orchestrator.h"
 
-#include <ctime>
 #include <functional>
 #include <iostream>
 #include <memory>
 
+#include <absl/time/time.h>
 #include <boost/json/serialize.hpp>
 
 #include "base/percent.h"
@@ -45,12 +45,7 @@ std::string cell(const value& object, std::string_view name) {
 std::string time_cell(const value& object, std::string_view name) {
   const auto* found = object.as_object().if_contains(name);
   if (found == nullptr || !found->is_int64()) return "-";
-  const std::time_t seconds = found->get_int64() / 1000;
-  std::tm parts{};
-  std::array<char, 32> text{};
-  if (::gmtime_r(&seconds, &parts) == nullptr) return "-";
-  std::strftime(text.data(), text.size(), "%Y-%m-%dT%H:%M:%SZ", &parts);
-  return text.data();
+  return absl::FormatTime("%Y-%m-%dT%H:%M:%SZ", absl::FromUnixMillis(found->get_int64()), absl::UTCTimeZone());
 }
 
 std::string waiting_cell(const value& cluster) {

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "base/utf8.h"
 #include "planctl/trace.h"
 #include "planctl/trace_forms.h"
 #include "values/json.h"
@@ -13,12 +14,8 @@ namespace {
 constexpr std::size_t kValueWidth = 60;       // of one value in a line of the trace
 constexpr std::size_t kTokensShown = 20;      // of one queue in the state
 
-std::size_t characters(std::string_view text) {
-  return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) { return (c & 0xC0) != 0x80; }));
-}
-
 std::string padded(std::string text, std::size_t width) {
-  const std::size_t length = characters(text);
+  const std::size_t length = count_code_points(text);
   if (length < width) text.append(width - length, ' ');
   return text;
 }
@@ -27,10 +24,10 @@ std::string shortened(std::string text, std::size_t width) {
   for (char& c : text) {
     if (c == '\n' || c == '\t' || c == '\r') c = ' ';
   }
-  if (characters(text) <= width) return text;
+  if (count_code_points(text) <= width) return text;
   std::size_t end = 0;
   for (std::size_t count = 0; end < text.size(); ++end) {
-    if ((text[end] & 0xC0) != 0x80 && ++count == width) break;
+    if (Utf8::is_lead(text[end]) && ++count == width) break;
   }
   return text.substr(0, end) + "…";
 }
@@ -128,9 +125,9 @@ void TextTrace::effects(const engine::Effects& effects, engine::Instant) {
 void TextTrace::firing(const engine::Firing& firing) {
   constexpr std::size_t kTimeWidth = 9;
   const std::string time = clock_text(firing.at);
-  name_width_ = std::max(name_width_, characters(firing.process) + 1 + characters(firing.action));
+  name_width_ = std::max(name_width_, count_code_points(firing.process) + 1 + count_code_points(firing.action));
   const std::string name = paint_(Colour::cyan, firing.process) + " " + paint_(Colour::bold, firing.action);
-  const std::size_t length = characters(firing.process) + 1 + characters(firing.action);
+  const std::size_t length = count_code_points(firing.process) + 1 + count_code_points(firing.action);
   out_ << paint_(Colour::dim, std::string(time.size() < kTimeWidth ? kTimeWidth - time.size() : 0, ' ') + time) << "  " << name;
   const std::string what = firing_text(firing, paint_);
   if (!what.empty()) out_ << std::string(name_width_ - length + 2, ' ') << what;

@@ -4,10 +4,10 @@
 #include <charconv>
 #include <fstream>
 #include <ostream>
-#include <sstream>
 #include <stdexcept>
 #include <string>
 
+#include "base/files.h"
 #include "simulator/calm.h"
 #include "simulator/course.h"
 #include "simulator/exploration.h"
@@ -110,11 +110,8 @@ int refuse(const std::string& why, std::ostream& out) {
 }
 
 std::string read_file(const std::string& name) {
-  std::ifstream file(name);
-  std::ostringstream text;
-  text << file.rdbuf();
-  if (!file) throw std::runtime_error("cannot read " + name);
-  return text.str();
+  if (auto text = plan::read_file(name)) return std::move(*text);
+  throw std::runtime_error("cannot read " + name);
 }
 
 int make_mistakes(const Wanted& wanted, const std::function<double()>& seconds, std::ostream& out) {

@@ -2,12 +2,11 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
-#include <sstream>
 #include <vector>
 
 #include <boost/json/serialize.hpp>
 
+#include "base/files.h"
 #include "engine/bundle.h"
 
 namespace plan::simulator {
@@ -24,9 +23,9 @@ Result<std::vector<engine::SourceFile>> read_sources(const fs::path& module_dire
     for (const auto& entry : fs::recursive_directory_iterator(directory, failure)) {
       const auto extension = entry.path().extension();
       if (extension != ".plan" && extension != ".pp") continue;
-      std::ostringstream text;
-      text << std::ifstream(entry.path()).rdbuf();
-      files.push_back({"galera/" + entry.path().lexically_relative(module_directory).generic_string(), text.str()});
+      const auto text = plan::read_file(entry.path());
+      if (!text) return Error{"simulator.module", "cannot read " + entry.path().string()};
+      files.push_back({"galera/" + entry.path().lexically_relative(module_directory).generic_string(), *text});
     }
     if (failure) return Error{"simulator.module", "cannot read " + directory.string() + ": " + failure.message()};
   }

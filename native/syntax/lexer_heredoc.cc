@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <boost/algorithm/string/trim.hpp>
+
 #include "syntax/characters.h"
 #include "syntax/lexer.h"
 
@@ -27,16 +29,9 @@ namespace {
 
 bool is_blank(char c) { return c == ' ' || c == '\t'; }
 
-std::string_view trim(std::string_view text) {
-  while (!text.empty() && is_blank(text.front())) text.remove_prefix(1);
-  while (!text.empty() && is_blank(text.back())) text.remove_suffix(1);
-  return text;
-}
+std::string_view trim(std::string_view text) { return boost::trim_copy_if(text, is_blank); }
 
-std::string_view trim_end(std::string_view text) {
-  while (!text.empty() && is_blank(text.back())) text.remove_suffix(1);
-  return text;
-}
+std::string_view trim_end(std::string_view text) { return boost::trim_right_copy_if(text, is_blank); }
 
 // "/nt" after the tag: the letters whose escapes are read. A bare "/" means all of them.
 bool read_escapes(std::string_view letters, std::string& escapes) {

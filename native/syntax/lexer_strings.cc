@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <utility>
 
+#include "base/utf8.h"
 #include "syntax/characters.h"
 #include "syntax/lexer.h"
 #include "syntax/parser.h"
@@ -10,29 +11,6 @@
 namespace plan::syntax {
 
 using diagnostics::Code;
-
-namespace {
-
-void append_utf8(std::string& out, std::uint32_t code_point) {
-  const auto byte = [&out](std::uint32_t value) { out += static_cast<char>(static_cast<unsigned char>(value)); };
-  if (code_point < 0x80) {
-    byte(code_point);
-  } else if (code_point < 0x800) {
-    byte(0xC0U | (code_point >> 6U));
-    byte(0x80U | (code_point & 0x3FU));
-  } else if (code_point < 0x10000) {
-    byte(0xE0U | (code_point >> 12U));
-    byte(0x80U | ((code_point >> 6U) & 0x3FU));
-    byte(0x80U | (code_point & 0x3FU));
-  } else {
-    byte(0xF0U | (code_point >> 18U));
-    byte(0x80U | ((code_point >> 12U) & 0x3FU));
-    byte(0x80U | ((code_point >> 6U) & 0x3FU));
-    byte(0x80U | (code_point & 0x3FU));
-  }
-}
-
-}  // namespace
 
 // A string over several lines whose closing quote touches a word: that quote was meant to open the next string.
 bool Lexer::looks_unclosed(std::size_t begin, std::size_t end) const {

@@ -1,6 +1,8 @@
 // Plans, members and actions as text.
 #include "syntax/printer.h"
 
+#include <absl/strings/str_join.h>
+
 #include "base/assert.h"
 #include "syntax/printer_core.h"
 
@@ -8,12 +10,7 @@ namespace plan::syntax {
 namespace {
 
 std::string join(List<Name> names) {
-  std::string out;
-  for (const Name& name : names) {
-    if (!out.empty()) out += ", ";
-    out += name.text;
-  }
-  return out;
+  return absl::StrJoin(names, ", ", [](std::string* out, const Name& name) { *out += name.text; });
 }
 
 }  // namespace

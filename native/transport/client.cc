@@ -6,6 +6,7 @@
 #include <mutex>
 #include <string_view>
 
+#include <boost/algorithm/string/trim.hpp>
 #include <curl/curl.h>
 #include <openssl/err.h>
 #include <openssl/ssl.h>
@@ -58,11 +59,9 @@ std::size_t take_body(char* data, std::size_t size, std::size_t count, void* con
 
 std::size_t take_header(char* data, std::size_t size, std::size_t count, void* context) {
   constexpr std::string_view kName = "Plan-Store:";
-  std::string_view line(data, size * count);
+  const std::string_view line(data, size * count);
   if (line.size() > kName.size() && curl_strnequal(data, kName.data(), kName.size()) != 0) {
-    line = line.substr(kName.size(), line.find_last_not_of(" \t\r\n") + 1 - kName.size());
-    line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
-    static_cast<Transfer*>(context)->response.store = line;
+    static_cast<Transfer*>(context)->response.store = boost::trim_copy_if(line.substr(kName.size()), boost::is_any_of(" \t\r\n"));
   }
   return size * count;
 }

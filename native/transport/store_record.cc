@@ -1,45 +1,34 @@
 #include "transport/store_record.h"
 
-#include <fcntl.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include <cerrno>
-#include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <system_error>
+
+#include "base/files.h"
 
 namespace plan::transport {
 namespace {
 
 constexpr std::string_view kShared = "; shared";
 
-// Opens a file or directory, writes `text`, and syncs. After a failure errno has the cause.
-bool write_and_sync(const std::string& path, int flags, std::string_view text) {
-  const int file = ::open(path.c_str(), flags | O_CLOEXEC, 0600);
-  if (file < 0) return false;
-  errno = ENOSPC;  // for a short write
-  const bool done = (text.empty() || ::write(file, text.data(), text.size()) == std::ssize(text)) && ::fsync(file) == 0;
-  const int cause = errno;
-  ::close(file);
-  errno = cause;
-  return done;
-}
-
 std::optional<Error> write_record(const std::string& path, const StoreIdentity& store) {
   const auto directory = std::filesystem::path(path).parent_path();
-  const std::string draft = path + "." + std::to_string(::getpid());
   const std::string text = store.id + std::string(store.shared ? kShared : "") + "\n";
-  if ((::mkdir(directory.c_str(), 0700) == 0 || errno == EEXIST) &&
-      write_and_sync(draft, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW, text) &&
-      std::rename(draft.c_str(), path.c_str()) == 0 && write_and_sync(directory, O_RDONLY | O_DIRECTORY, "")) {
-    return std::nullopt;
+  const auto failure = [](const std::string& cause) {
+    return Error{"transport.store_file", "cannot record the orchestrator's store: " + cause,
+                 "check the disk; until then this member may not fail over to a standby orchestrator"};
+  };
+  if (::mkdir(directory.c_str(), 0700) != 0 && errno != EEXIST) {
+    return failure("cannot create the directory of " + path + ": " + std::generic_category().message(errno));
   }
-  const std::string cause = std::generic_category().message(errno);
-  ::unlink(draft.c_str());
-  return Error{"transport.store_file", "cannot record the orchestrator's store in " + path + ": " + cause,
-               "check the disk; until then this member may not fail over to a standby orchestrator"};
+  // The watcher and an agent run may write at the same time.
+  if (const Status written = write_atomically(path, text, {.several_writers = true}); !written) {
+    return failure(written.error().message);
+  }
+  return std::nullopt;
 }
 
 }  // namespace

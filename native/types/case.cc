@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <array>
 #include <iterator>
-#include <optional>
 #include <utility>
 
+#include "base/utf8.h"
 #include "types/text.h"
 
 namespace plan::types {
@@ -44,28 +44,6 @@ constexpr Special kSpecials[] = {
 #undef CASE_SPECIAL
 };
 
-// The code point of a whole character, or nothing for a stray byte.
-std::optional<char32_t> decode(std::string_view character) {
-  const auto byte = [&](std::size_t i) { return static_cast<char32_t>(static_cast<unsigned char>(character[i])); };
-  if (character.size() == 2) return (byte(0) & 0x1F) << 6 | (byte(1) & 0x3F);
-  if (character.size() == 3) return (byte(0) & 0x0F) << 12 | (byte(1) & 0x3F) << 6 | (byte(2) & 0x3F);
-  if (character.size() == 4) return (byte(0) & 0x07) << 18 | (byte(1) & 0x3F) << 12 | (byte(2) & 0x3F) << 6 | (byte(3) & 0x3F);
-  return std::nullopt;
-}
-
-void encode(std::string& out, char32_t point) {
-  const auto low = [&](int shift) { return static_cast<char>(0x80 | (point >> shift & 0x3F)); };
-  if (point < 0x80) {
-    out += static_cast<char>(point);
-  } else if (point < 0x800) {
-    out += {static_cast<char>(0xC0 | point >> 6), low(0)};
-  } else if (point < 0x10000) {
-    out += {static_cast<char>(0xE0 | point >> 12), low(6), low(0)};
-  } else {
-    out += {static_cast<char>(0xF0 | point >> 18), low(12), low(6), low(0)};
-  }
-}
-
 // Appends the changed character; false when the table of this method does not have it.
 bool put_from_table(std::string& out, char32_t point, Method method) {
   const auto* special = std::find_if(std::begin(kSpecials), std::end(kSpecials),
@@ -78,7 +56,7 @@ bool put_from_table(std::string& out, char32_t point, Method method) {
     return one.method == method && point >= one.first && point <= one.last && (point - one.first) % one.step == 0;
   });
   if (run == std::end(kRuns)) return false;
-  encode(out, static_cast<char32_t>(static_cast<std::int64_t>(point) + run->distance));
+  append_utf8(out, static_cast<std::uint32_t>(static_cast<std::int64_t>(point) + run->distance));
   return true;
 }
 
@@ -89,10 +67,10 @@ void put(std::string& out, std::string_view character, Method method) {
     out += changes ? static_cast<char>(c ^ 0x20) : c;
     return;
   }
-  const auto point = decode(character);
-  if (point && method == Method::capitalize && put_from_table(out, *point, method)) return;
+  const auto point = first_code_point(character);
+  if (point && method == Method::capitalize && put_from_table(out, point->value, method)) return;
   const Method usual = method == Method::capitalize ? Method::upcase : method;
-  if (!point || !put_from_table(out, *point, usual)) out += character;
+  if (!point || !put_from_table(out, point->value, usual)) out += character;
 }
 
 std::string changed(std::string_view text, Method first, Method rest) {

@@ -5,6 +5,9 @@
 #include <charconv>
 #include <limits>
 
+#include <boost/algorithm/string/finder.hpp>
+#include <boost/algorithm/string/iter_find.hpp>
+
 namespace plan::types {
 
 namespace {
@@ -23,13 +26,8 @@ std::optional<std::int64_t> number(std::string_view text) {
 
 std::vector<std::string_view> split(std::string_view text, std::string_view separator) {
   std::vector<std::string_view> parts;
-  std::size_t at = 0;
-  while (true) {
-    const std::size_t next = text.find(separator, at);
-    parts.push_back(text.substr(at, next - at));
-    if (next == std::string_view::npos) return parts;
-    at = next + separator.size();
-  }
+  boost::iter_split(parts, text, boost::first_finder(separator));
+  return parts;
 }
 
 bool identifiers(std::string_view text, bool numbers_are_plain) {

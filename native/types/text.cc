@@ -5,7 +5,10 @@
 #include <cmath>
 #include <cstdio>
 
+#include <absl/strings/ascii.h>
+
 #include "base/assert.h"
+#include "base/utf8.h"
 #include "base/work.h"
 
 namespace plan::types {
@@ -16,8 +19,6 @@ constexpr std::size_t kBytesOfAUnit = 8;        // of work, where text is looked
 constexpr std::int64_t kNanosecondsPerSecond = 1'000'000'000;
 
 bool is_control(char c) { return static_cast<unsigned char>(c) < 0x20; }
-
-char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
 
 template <class... Arguments>
 std::string print(const char* format, Arguments... arguments) {
@@ -161,7 +162,7 @@ std::size_t utf8_width(std::string_view text, std::size_t at) {
   const auto lead = static_cast<unsigned char>(text[at]);
   const std::size_t width = lead < 0x80 ? 1 : lead < 0xC0 ? 1 : lead < 0xE0 ? 2 : lead < 0xF0 ? 3 : 4;
   std::size_t have = 1;
-  while (have < width && at + have < text.size() && (static_cast<unsigned char>(text[at + have]) & 0xC0) == 0x80) ++have;
+  while (have < width && at + have < text.size() && Utf8::is_trail(text[at + have])) ++have;
   return have;
 }
 
@@ -176,8 +177,8 @@ int compare_ignoring_case(std::string_view a, std::string_view b) {
   const std::size_t common = a.size() < b.size() ? a.size() : b.size();
   Work::spend(common / kBytesOfAUnit);
   for (std::size_t i = 0; i < common; ++i) {
-    const auto x = static_cast<unsigned char>(lower(a[i]));
-    const auto y = static_cast<unsigned char>(lower(b[i]));
+    const auto x = static_cast<unsigned char>(absl::ascii_tolower(static_cast<unsigned char>(a[i])));
+    const auto y = static_cast<unsigned char>(absl::ascii_tolower(static_cast<unsigned char>(b[i])));
     if (x != y) return x < y ? -1 : 1;
   }
   return a.size() == b.size() ? 0 : a.size() < b.size() ? -1 : 1;
@@ -187,11 +188,7 @@ bool equal_ignoring_case(std::string_view a, std::string_view b) {
   return a.size() == b.size() && compare_ignoring_case(a, b) == 0;
 }
 
-std::string ascii_downcase(std::string_view text) {
-  std::string out(text);
-  for (char& c : out) c = lower(c);
-  return out;
-}
+std::string ascii_downcase(std::string_view text) { return absl::AsciiStrToLower({text.data(), text.size()}); }
 
 std::string capitalize_segments(std::string_view name) {
   std::string out(name);

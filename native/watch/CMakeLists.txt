@@ -17,7 +17,7 @@ find_library(SYSTEMD systemd REQUIRED)
 find_package(OpenSSL REQUIRED)
 
 plan_layer(watch
-  SOURCES system/blocked_file.cc system/disk_space.cc system/durable_file.cc system/galera_links.cc system/ip_address.cc system/keepalive.cc
+  SOURCES system/blocked_file.cc system/disk_space.cc system/galera_links.cc system/ip_address.cc system/keepalive.cc
           system/log.cc system/port_probe.cc system/server_socket.cc system/systemd.cc system/vital_signs.cc
           member/card.cc member/components.cc member/seen.cc member/server_state.cc member/status_files.cc
           meters/disk_meter.cc meters/gcache_meter.cc meters/long_work.cc meters/replication_meter.cc

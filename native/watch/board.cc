@@ -2,9 +2,8 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 
+#include "base/files.h"
 #include "watch/system/log.h"
 
 namespace plan::watch {
@@ -16,9 +15,7 @@ Status Board::read() {
   std::error_code failed;
   for (fs::directory_iterator one(directory_, failed), end; !failed && one != end; one.increment(failed)) {
     if (one->path().extension() != ".json" || one->path().filename() == kComponentsFile) continue;
-    std::ifstream file(one->path(), std::ios::binary);
-    std::string text{std::istreambuf_iterator<char>(file), {}};
-    if (file) cards.emplace(one->path().stem().string(), std::move(text));
+    if (auto text = read_file(one->path())) cards.emplace(one->path().stem().string(), std::move(*text));
   }
   if (failed) return Error{"cards", "cannot read " + directory_ + ": " + failed.message()};
   for (const auto& [name, text] : cards) take(name, text);

@@ -15,11 +15,11 @@
 #include <sys/stat.h>
 #include <systemd/sd-daemon.h>
 
+#include "base/descriptor.h"
 #include "watch/board.h"
 #include "watch/health/check_log.h"
 #include "watch/health/fence_witness.h"
 #include "watch/health/health_server.h"
-#include "watch/system/descriptor.h"
 #include "watch/system/log.h"
 #include "watch/writer/elector.h"
 #include "watch/writer/stop_notice.h"

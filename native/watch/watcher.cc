@@ -3,12 +3,11 @@
 #include <algorithm>
 #include <atomic>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <mutex>
 #include <random>
 #include <thread>
 
+#include "base/files.h"
 #include "watch/observer.h"
 #include "watch/runs/pacing.h"
 #include "watch/runs/puppet_agent.h"
@@ -31,16 +30,6 @@ std::function<double()> chance() {
   return [random = std::mt19937(std::random_device{}())]() mutable {
     return std::uniform_real_distribution<double>()(random);
   };
-}
-
-bool replace_file(const std::string& path, const std::string& content) {
-  const std::string written = path + ".new";
-  std::ofstream file(written, std::ios::binary | std::ios::trunc);
-  file << content;
-  file.close();
-  std::error_code failed;
-  if (file) std::filesystem::rename(written, path, failed);
-  return file && !failed;
 }
 
 }  // namespace
@@ -166,7 +155,8 @@ void Watcher::State::look() {
 void Watcher::State::publish(const Seen& found) {
   const auto told = teller.told();
   const bool fresh = told && Clock::now() <= told->asked + kHealthAge;
-  if (replace_file(status_file, write_local_status(card.cluster, fresh ? told->reply.health : "", found))) unwritten.over();
+  const std::string local_status = write_local_status(card.cluster, fresh ? told->reply.health : "", found);
+  if (write_atomically(status_file, local_status, {.sync = Sync::none})) unwritten.over();
   else unwritten.say(Level::warning, "cannot write " + status_file);
 }
 
@@ -236,12 +226,11 @@ void Watcher::State::start_agent(const std::string& reason, Clock::time_point no
 }
 
 void Watcher::State::restore() {
-  std::ifstream file(runs_file, std::ios::binary);
-  pacing.restore(std::string{std::istreambuf_iterator<char>(file), {}}, Clock::now());
+  pacing.restore(read_file(runs_file).value_or(""), Clock::now());
 }
 
 void Watcher::State::save() const {
-  if (!replace_file(runs_file, pacing.snapshot())) say(Level::warning, "cannot write " + runs_file);
+  if (!write_atomically(runs_file, pacing.snapshot(), {.sync = Sync::none})) say(Level::warning, "cannot write " + runs_file);
 }
 
 }  // namespace plan::watch

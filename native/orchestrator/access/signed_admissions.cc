@@ -4,6 +4,7 @@
 #include <array>
 #include <optional>
 
+#include <absl/strings/escaping.h>
 #include <boost/json/value.hpp>
 #include <openssl/ec.h>
 #include <openssl/err.h>
@@ -58,27 +59,19 @@ std::optional<Parts> split(std::string_view text) {
   return Parts{text.substr(0, first), text.substr(first + 1, last - first - 1), text.substr(last + 1), text.substr(0, last)};
 }
 
-// Base64 with padding, as OpenSSL decodes it. Of a text that is not canonical the signature would still hold: refused.
+// Decoders accept several spellings of the same bytes, for which the signature would hold, too. These two functions accept
+// only the canonical one.
 std::optional<std::string> decode(const std::string& base64) {
-  if (base64.size() % 4 != 0) return std::nullopt;
-  std::string bytes(base64.size() / 4 * 3, '\0');
-  const int size = EVP_DecodeBlock(reinterpret_cast<unsigned char*>(bytes.data()),
-                                   reinterpret_cast<const unsigned char*>(base64.data()), static_cast<int>(base64.size()));
-  if (size < 0) return std::nullopt;
-  const std::size_t padding = base64.empty() ? 0 : base64.size() - 1 - std::min(base64.find_last_not_of('='), base64.size() - 1);
-  if (padding > 2) return std::nullopt;
-  bytes.resize(static_cast<std::size_t>(size) - padding);
+  std::string bytes;
+  if (!absl::Base64Unescape(base64, &bytes) || absl::Base64Escape(bytes) != base64) return std::nullopt;
   return bytes;
 }
 
 // RFC 7515: without padding, '-' and '_' for '+' and '/'.
 std::optional<std::string> decode_url(std::string_view text) {
-  std::string base64(text);
-  if (base64.find_first_of("+/= \t\r\n") != std::string::npos) return std::nullopt;
-  std::replace(base64.begin(), base64.end(), '-', '+');
-  std::replace(base64.begin(), base64.end(), '_', '/');
-  base64.append((4 - base64.size() % 4) % 4, '=');
-  return decode(base64);
+  std::string bytes;
+  if (!absl::WebSafeBase64Unescape({text.data(), text.size()}, &bytes) || absl::WebSafeBase64Escape(bytes) != text) return std::nullopt;
+  return bytes;
 }
 
 Result<boost::json::value> decode_json(std::string_view part, const std::string& name) {

@@ -7,6 +7,7 @@
 #include <cstdio>
 #include <filesystem>
 
+#include "base/descriptor.h"
 #include "orchestrator/commands/common.h"
 #include "orchestrator/http/control_client.h"
 #include "orchestrator/store/draft.h"
@@ -34,10 +35,9 @@ Result<Draft> copy_from_daemon(const Config& config, const std::string& file) {
   }
   auto draft = Draft::create(file);
   if (!draft) return draft;
-  const int descriptor = ::open(draft->name().c_str(), O_WRONLY | O_CLOEXEC | O_NOFOLLOW);
-  if (descriptor < 0) return file_error(draft->name());
-  const auto done = http::download(config.control, "/plan/v1/backup", descriptor);
-  ::close(descriptor);
+  const Descriptor copy(::open(draft->name().c_str(), O_WRONLY | O_CLOEXEC | O_NOFOLLOW));
+  if (!copy.valid()) return file_error(draft->name());
+  const auto done = http::download(config.control, "/plan/v1/backup", copy.get());
   if (!done) return done.error();
   return draft;
 }

@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/descriptor.h"
 #include "orchestrator/access/account.h"
 #include "orchestrator/http/cross_site.h"
 #include "orchestrator/http/response_text.h"
@@ -40,25 +41,20 @@ class BodyRoom {
 class File {
  public:
   explicit File(const std::string& path) : descriptor_(::open(path.c_str(), O_RDONLY | O_CLOEXEC)) {}
-  ~File() {
-    if (descriptor_ >= 0) ::close(descriptor_);
-  }
-  File(const File&) = delete;
-  File& operator=(const File&) = delete;
 
   [[nodiscard]] std::optional<std::size_t> size() const {
     struct stat status {};
-    if (descriptor_ < 0 || ::fstat(descriptor_, &status) != 0) return std::nullopt;
+    if (!descriptor_.valid() || ::fstat(descriptor_.get(), &status) != 0) return std::nullopt;
     return static_cast<std::size_t>(status.st_size);
   }
   // At most as much as fits; nothing at the end, or when it cannot be read.
   std::string_view read(std::string& buffer) const {
-    const ssize_t size = ::read(descriptor_, buffer.data(), buffer.size());
+    const ssize_t size = ::read(descriptor_.get(), buffer.data(), buffer.size());
     return {buffer.data(), size > 0 ? static_cast<std::size_t>(size) : 0};
   }
 
  private:
-  int descriptor_;
+  Descriptor descriptor_;
 };
 
 }  // namespace

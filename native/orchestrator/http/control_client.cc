@@ -9,7 +9,7 @@
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/http.hpp>
 
-#include "orchestrator/store/files.h"
+#include "base/files.h"
 
 namespace plan::orchestrator::http {
 

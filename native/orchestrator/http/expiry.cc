@@ -1,8 +1,8 @@
 #include "orchestrator/http/expiry.h"
 
 #include <algorithm>
-#include <array>
-#include <ctime>
+
+#include <absl/time/time.h>
 
 #include "base/assert.h"
 
@@ -42,11 +42,8 @@ std::string expiry_warning(const Expiry& expiry, std::chrono::sys_seconds now) {
 std::string_view label_of(Expiry::Kind kind) { return wording_of(kind).label; }
 
 std::string utc_text(std::chrono::sys_seconds time) {
-  const std::time_t seconds = time.time_since_epoch().count();
-  std::tm parts{};
-  std::array<char, 32> text{};
-  if (::gmtime_r(&seconds, &parts) == nullptr) return "an invalid date";
-  return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S UTC", &parts)};
+  return absl::FormatTime("%Y-%m-%d %H:%M:%S UTC", absl::FromUnixSeconds(time.time_since_epoch().count()),
+                          absl::UTCTimeZone());
 }
 
 }  // namespace plan::orchestrator::http

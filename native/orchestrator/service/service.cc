@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <absl/strings/str_join.h>
+
 #include "orchestrator/access/admission.h"
 #include "orchestrator/memory_loss.h"
 #include "orchestrator/service/service_state.h"
@@ -17,12 +19,6 @@ constexpr std::uint64_t kMaxEpoch = std::uint64_t{1} << 53U;
 
 std::string name_of(const values::ProcessIdentity& identity) { return identity.certname + " " + identity.resource; }
 std::string name_of(const ConversationKey& key) { return key.certname + " " + key.resource; }
-
-std::string join(const std::vector<std::string>& words) {
-  std::string result;
-  for (const auto& word : words) result += (result.empty() ? "" : ", ") + word;
-  return result;
-}
 
 Error wrong_certname(std::string_view peer, const values::ProcessIdentity& member) {
   return Error{"wrong_certname",
@@ -259,7 +255,7 @@ Result<Staged> Service::receive(std::string_view peer, const values::ProcessIden
   if (process == nullptr) {
     // Which clusters there are is for who was admitted to one.
     if (state.options.admissions != nullptr && *compiled_us == 0) return refuse(not_admitted(member.certname, request.cluster));
-    const std::string known = join(titles());
+    const std::string known = absl::StrJoin(titles(), ", ");
     return refuse(Error{"unknown_cluster", "there is no cluster '" + request.cluster + "' here",
                         known.empty() ? "No cluster is declared on this orchestrator."
                                       : "Declared on this orchestrator: " + known + "."});

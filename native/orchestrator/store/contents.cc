@@ -2,16 +2,16 @@
 
 #include <chrono>
 #include <random>
-#include <string_view>
 #include <tuple>
+
+#include <absl/strings/str_cat.h>
 
 namespace plan::orchestrator {
 
 std::string random_id() {
-  constexpr std::string_view kDigits = "0123456789abcdef";
   std::random_device source;
   std::string id;
-  for (int i = 0; i < 32; ++i) id += kDigits[source() % kDigits.size()];
+  for (int i = 0; i < 4; ++i) absl::StrAppend(&id, absl::Hex(source(), absl::kZeroPad8));
   return id;
 }
 

@@ -10,7 +10,7 @@
 #include <filesystem>
 #include <utility>
 
-#include "orchestrator/store/files.h"
+#include "base/files.h"
 
 namespace plan::orchestrator {
 
@@ -20,9 +20,7 @@ Error file_error(const std::string& path) { return Error{"backup.file", path + "
 
 Result<Draft> Draft::create(const std::string& path) {
   std::string name = path + ".XXXXXX";
-  const int file = ::mkstemp(name.data());
-  if (file < 0) return file_error(path);
-  ::close(file);
+  if (!Descriptor(::mkstemp(name.data())).valid()) return file_error(path);
   return Draft(path, std::move(name));
 }
 
@@ -49,14 +47,10 @@ Status Draft::give_to_owner_of_directory() const {
 }
 
 Status Draft::place() {
-  const int file = ::open(name_.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
-  if (file < 0) return file_error(name_);
-  Status synced = ::fsync(file) == 0 ? Status(Done{}) : file_error(name_);
-  ::close(file);
-  if (!synced) return synced;
-  if (::rename(name_.c_str(), path_.c_str()) != 0) return file_error(path_);
+  const Descriptor file(::open(name_.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW));
+  if (!file.valid()) return file_error(name_);
+  if (auto placed = rename_into_place(file, name_, path_); !placed) return Error{"backup.file", placed.error().message};
   name_.clear();
-  if (!sync_directory_of(path_)) return file_error(path_);
   return Done{};
 }
 

@@ -4,6 +4,7 @@
 #include <fstream>
 #include <string_view>
 
+#include "base/files.h"
 #include "orchestrator/store/draft.h"
 
 namespace plan::orchestrator {
@@ -19,9 +20,7 @@ constexpr std::string_view kRest = "This file keeps the daemon from beginning an
 LocalStore find_local_store(const std::string& path) {
   std::error_code failed;
   if (!std::filesystem::exists(path, failed) && !failed) return LocalStore::none;
-  std::string beginning(kFirstLine.size(), '\0');
-  std::ifstream(path).read(beginning.data(), static_cast<std::streamsize>(beginning.size()));
-  return beginning == kFirstLine ? LocalStore::placeholder : LocalStore::sqlite;
+  return plan::read_file(path, kFirstLine.size()) == kFirstLine ? LocalStore::placeholder : LocalStore::sqlite;
 }
 
 Status write_placeholder(const std::string& path) {

@@ -14,8 +14,10 @@
 #include <string_view>
 #include <variant>
 
-#include "orchestrator/store/files.h"
-#include "orchestrator/store/incarnations.h"
+#include <absl/strings/str_join.h>
+#include <absl/strings/str_split.h>
+
+#include "base/files.h"
 #include "orchestrator/store/placeholder.h"
 #include "orchestrator/store/schema.h"
 
@@ -294,7 +296,7 @@ Result<Contents> SqliteStore::load() {
   done = read("SELECT * FROM conversations ORDER BY process, certname, resource", [&](sqlite3_stmt* row) {
     contents.conversations.push_back({number_at(row, 0), {text_at(row, 1), text_at(row, 2), text_at(row, 3)},
                                       text_at(row, 4), number_at(row, 5), number_at(row, 6), number_at(row, 7),
-                                      split_incarnations(text_at(row, 8)), number_at(row, 9), number_at(row, 10)});
+                                      absl::StrSplit(text_at(row, 8), ' ', absl::SkipEmpty()), number_at(row, 9), number_at(row, 10)});
   });
   if (!done) return done.error();
   done = read("SELECT * FROM receipts ORDER BY conversation, sequence", [&](sqlite3_stmt* row) {
@@ -374,7 +376,7 @@ Status SqliteStore::write(const Transaction& transaction) {
     if (auto done = run(forget_messages, {conversation, kEverything}); !done) return done;
   }
   for (const auto& row : transaction.conversations) {
-    const std::string former = join_incarnations(row.former);
+    const std::string former = absl::StrJoin(row.former, " ");   // incarnations are hexadecimal digits
     auto done = run(put_conversation, {row.id, row.key.process, row.key.certname, row.key.resource, row.incarnation,
                                        row.received, row.sent, row.dropped, former, row.admitted_us,
                                        row.released_us});

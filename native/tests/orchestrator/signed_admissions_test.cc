@@ -112,6 +112,8 @@ TEST_F(SignedAdmissionsTest, ThatCannotBeReadAreRefused) {
       {"!!!." + good, "three parts"},
       {"=" + good, "header is not base64url"},
       {"e30" + good.substr(good.find('.')), "header.typ"},
+      {"e31" + good.substr(good.find('.')), "header is not base64url"},  // the same bytes, but an unused bit is set
+      {"e3 0" + good.substr(good.find('.')), "header is not base64url"},
       {good.substr(0, good.size() - 1), "signature that does not match"},
       {good + "=", "signature that does not match"},
       {std::string(20'000, 'a'), "larger than 16384 bytes"},
@@ -122,6 +124,9 @@ TEST_F(SignedAdmissionsTest, ThatCannotBeReadAreRefused) {
   EXPECT_THAT(with_claims({{"certname", "a"}, {"cluster", "b"}, {"resource", "c"}, {"compiled_us", 0}}), HasSubstr("has no compilation time"));
   EXPECT_THAT(with_claims({{"certname", "a"}, {"cluster", "b"}, {"resource", "c"}, {"compiled_us", -1}}), HasSubstr("compiled_us"));
   EXPECT_THAT(problem(sign_jws({{"typ", "plan-admission"}, {"x5c", boost::json::array{}}}, {}, compiler_)), HasSubstr("no certificate"));
+  for (const char* other : {"AAA", "AAB=", "AA AA", "AAA.", "AA-_"}) {
+    EXPECT_THAT(problem(sign_jws({{"typ", "plan-admission"}, {"x5c", boost::json::array{other}}}, {}, compiler_)), HasSubstr("not base64")) << other;
+  }
   EXPECT_THAT(problem(sign_jws({{"typ", "plan-admission"}, {"x5c", boost::json::array{"AAAA"}}}, {}, compiler_)), HasSubstr("cannot be read"));
 }
 

@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "watch/system/descriptor.h"
+#include "base/descriptor.h"
 
 namespace plan::watch {
 namespace {

@@ -11,7 +11,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "watch/system/descriptor.h"
+#include "base/descriptor.h"
 
 namespace plan::watch {
 namespace {

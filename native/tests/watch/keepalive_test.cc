@@ -5,7 +5,7 @@
 #include <netinet/tcp.h>
 #include <sys/socket.h>
 
-#include "watch/system/descriptor.h"
+#include "base/descriptor.h"
 
 namespace plan::watch {
 namespace {

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 #include <sys/socket.h>
 
-#include "watch/system/descriptor.h"
+#include "base/descriptor.h"
 #include "watch/system/ip_address.h"
 
 namespace plan::watch {

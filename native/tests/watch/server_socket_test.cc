@@ -10,8 +10,8 @@
 
 #include <gtest/gtest.h>
 
+#include "base/descriptor.h"
 #include "tests/orchestrator/temporary_directory.h"
-#include "watch/system/descriptor.h"
 
 namespace plan::watch {
 namespace {

@@ -3,8 +3,8 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include "base/descriptor.h"
 #include "watch/duties/conditions.h"
-#include "watch/system/descriptor.h"
 
 namespace plan::watch {
 

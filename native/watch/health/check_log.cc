@@ -1,14 +1,14 @@
 #include "watch/health/check_log.h"
 
 #include <algorithm>
-#include <filesystem>
-#include <fstream>
 #include <system_error>
 
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
 #include <boost/json/value.hpp>
+
+#include "base/files.h"
 
 namespace plan::watch {
 namespace {
@@ -45,13 +45,7 @@ void CheckLog::save() {
                                          {"last_ms", in_milliseconds(peer.last.time_since_epoch())},
                                          {"interval_ms", in_milliseconds(peer.interval)}});
   }
-  const std::string written = file_ + ".new";
-  std::ofstream file(written, std::ios::binary | std::ios::trunc);
-  file << boost::json::serialize(all);
-  file.close();
-  std::error_code failed;
-  if (file) std::filesystem::rename(written, file_, failed);
-  if (file && !failed) {
+  if (write_atomically(file_, boost::json::serialize(all), {.sync = Sync::none})) {
     failure_.over();
   } else {
     failure_.say(Level::warning, "cannot write " + file_ + ", so a drain does not wait for load balancers");

@@ -15,8 +15,8 @@
 #include <poll.h>
 #include <sys/socket.h>
 
+#include "base/descriptor.h"
 #include "watch/system/alarm.h"
-#include "watch/system/descriptor.h"
 #include "watch/system/ip_address.h"
 
 namespace plan::watch {

@@ -3,15 +3,13 @@
 #include <algorithm>
 #include <climits>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <system_error>
 
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
 
+#include "base/files.h"
 #include "protocol/fields.h"
-#include "watch/system/durable_file.h"
 
 namespace plan::watch {
 namespace {
@@ -122,10 +120,8 @@ boost::json::array to_json(const ComponentRecords& records) {
 }
 
 ComponentRecords read_components(const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
-  const std::string text{std::istreambuf_iterator<char>(file), {}};
   boost::system::error_code damaged;
-  const auto json = boost::json::parse(text, damaged);
+  const auto json = boost::json::parse(read_file(path).value_or(""), damaged);
   if (damaged || !json.is_array()) return {};
   ComponentRecords records;
   for (const auto& one : json.get_array()) {
@@ -139,7 +135,7 @@ ComponentRecords read_components(const std::string& path) {
 Status write_components(const std::string& path, const ComponentRecords& records) {
   boost::json::array all;
   for (const auto& record : records) all.push_back(stored_fields(record));
-  return write_durably(path, boost::json::serialize(all) + "\n");
+  return write_atomically(path, boost::json::serialize(all) + "\n");
 }
 
 }  // namespace plan::watch

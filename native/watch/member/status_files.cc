@@ -1,6 +1,7 @@
 #include "watch/member/status_files.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <cstdint>
 #include <filesystem>
 #include <fstream>
@@ -9,6 +10,7 @@
 
 #include <boost/json/serialize.hpp>
 
+#include "base/files.h"
 #include "values/json.h"
 
 namespace plan::watch {
@@ -50,10 +52,7 @@ bool is_plain(const json::value& value) {
   return !value.is_uint64();
 }
 
-Result<json::object> parse(std::ifstream& file) {
-  std::string text(StatusFiles::kMaxFileBytes + 1, '\0');
-  file.read(text.data(), static_cast<std::streamsize>(text.size()));
-  text.resize(static_cast<std::size_t>(file.gcount()));
+Result<json::object> parse(const std::string& text) {
   if (text.size() > StatusFiles::kMaxFileBytes) return Error{"status", "it is larger than 16 KiB"};
   const auto value = values::parse_json(text, StatusFiles::kMaxFileBytes, kMaxDepth);
   if (!value) return value.error();
@@ -90,9 +89,9 @@ json::object StatusFiles::read() {
   std::string warning;
   for (const std::string& name : names_in(directory_)) {
     const std::string path = directory_ + "/" + name + ".json";
-    std::ifstream file(path, std::ios::binary);
-    if (!file) continue;  // removed meanwhile
-    auto status = parse(file);
+    const auto text = read_file(path, kMaxFileBytes + 1);
+    if (!text && errno == ENOENT) continue;  // removed meanwhile
+    auto status = parse(text.value_or(""));
     const std::size_t size = status ? json::serialize(*status).size() : 0;
     if (status && all.size() < kMaxFiles && bytes + size <= kMaxTotalBytes) {
       bytes += size;

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-#include "watch/system/descriptor.h"
+#include "base/descriptor.h"
 
 namespace plan::watch {
 namespace {

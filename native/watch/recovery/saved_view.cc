@@ -7,7 +7,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include "watch/system/descriptor.h"
+#include "base/descriptor.h"
 #include "watch/system/galera_links.h"
 #include "watch/system/log.h"
 #include "watch/system/port_probe.h"

@@ -2,18 +2,14 @@
 
 #include <charconv>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 
+#include "base/files.h"
 #include "protocol/exchange.h"
 
 namespace plan::watch {
 namespace {
 
-std::string content(const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
-  return {std::istreambuf_iterator<char>(file), {}};
-}
+std::string content(const std::string& path) { return read_file(path).value_or(""); }
 
 bool is_puppet(const std::string& lock) {
   int pid = 0;

@@ -8,11 +8,13 @@
 #include <string_view>
 #include <system_error>
 
+#include <absl/strings/ascii.h>
+#include <absl/strings/escaping.h>
 #include <fcntl.h>
 #include <openssl/sha.h>
 #include <sys/file.h>
 
-#include "watch/system/descriptor.h"
+#include "base/descriptor.h"
 
 namespace plan::watch {
 namespace {
@@ -55,10 +57,8 @@ std::string hash_of(const std::string& password) {
   std::array<unsigned char, SHA_DIGEST_LENGTH> once{}, twice{};
   SHA1(reinterpret_cast<const unsigned char*>(password.data()), password.size(), once.data());
   SHA1(once.data(), once.size(), twice.data());
-  constexpr std::string_view kDigits = "0123456789ABCDEF";
-  std::string hash = "*";
-  for (const unsigned byte : twice) hash += {kDigits[byte / 16], kDigits[byte % 16]};
-  return hash;
+  return "*" +
+         absl::AsciiStrToUpper(absl::BytesToHexString({reinterpret_cast<const char*>(twice.data()), twice.size()}));
 }
 
 // ALTER keeps what an operator has granted.

@@ -4,7 +4,7 @@
 #include <sys/eventfd.h>
 
 #include "base/assert.h"
-#include "watch/system/descriptor.h"
+#include "base/descriptor.h"
 
 namespace plan::watch {
 

@@ -6,7 +6,7 @@
 #include <netinet/tcp.h>
 #include <sys/socket.h>
 
-#include "watch/system/descriptor.h"
+#include "base/descriptor.h"
 #include "watch/system/ip_address.h"
 #include "watch/system/server_socket.h"
 

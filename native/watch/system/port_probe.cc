@@ -8,7 +8,7 @@
 #include <poll.h>
 #include <sys/socket.h>
 
-#include "watch/system/descriptor.h"
+#include "base/descriptor.h"
 
 namespace plan::watch {
 namespace {

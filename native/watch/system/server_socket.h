@@ -8,7 +8,7 @@
 #include <system_error>
 #include <vector>
 
-#include "watch/system/descriptor.h"
+#include "base/descriptor.h"
 
 namespace plan::watch {
 

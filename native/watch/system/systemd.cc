@@ -4,6 +4,7 @@
 #include <optional>
 #include <system_error>
 
+#include <absl/strings/escaping.h>
 #include <systemd/sd-bus.h>
 
 namespace plan::watch {
@@ -90,14 +91,7 @@ class Properties {
     const void* bytes = nullptr;
     std::size_t size = 0;
     if (value) check(sd_bus_message_read_array(value.get(), 'y', &bytes, &size), name);
-    std::string text;
-    for (std::size_t i = 0; i < size; ++i) {
-      constexpr std::string_view kDigits = "0123456789abcdef";
-      const unsigned byte = static_cast<const unsigned char*>(bytes)[i];
-      text += kDigits[byte >> 4U];
-      text += kDigits[byte & 15U];
-    }
-    return text;
+    return absl::BytesToHexString({static_cast<const char*>(bytes), size});
   }
   bool has_job() {
     const Message value = get(kUnit, "Job", "(uo)");

@@ -8,7 +8,7 @@
 
 #include <unistd.h>
 
-#include "watch/system/durable_file.h"
+#include "base/files.h"
 
 namespace plan::watch {
 namespace {
@@ -21,7 +21,7 @@ Status write_in_folder(const std::filesystem::path& path, const std::string& tex
   std::error_code failed;
   std::filesystem::create_directory(path.parent_path(), failed);
   if (failed) return Error{"tables", "cannot create " + path.parent_path().string() + ": " + failed.message()};
-  return write_durably(path, text);
+  return write_atomically(path, text);
 }
 
 // A file that ends in .new is being written, or was when the watcher ended.
@@ -80,7 +80,7 @@ Status TableStore::keep_only(const std::map<std::string, FileTime>& schemas) con
 
 bool TableStore::is_complete() const { return is_present(directory_ / "tables-surveyed"); }
 
-Status TableStore::note_complete() const { return write_durably(directory_ / "tables-surveyed", ""); }
+Status TableStore::note_complete() const { return write_atomically(directory_ / "tables-surveyed", ""); }
 
 // The two names together may be too long for a file.
 std::filesystem::path TableStore::path_of(const std::string& schema, const std::string& table, Mark mark) const {

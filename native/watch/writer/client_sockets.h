@@ -10,7 +10,7 @@
 #include <set>
 #include <string>
 
-#include "watch/system/descriptor.h"
+#include "base/descriptor.h"
 
 namespace plan::watch {
 

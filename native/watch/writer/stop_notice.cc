@@ -2,10 +2,11 @@
 
 #include <filesystem>
 #include <fstream>
-#include <iterator>
 #include <thread>
 
 #include <boost/json/parse.hpp>
+
+#include "base/files.h"
 
 namespace plan::watch {
 namespace {
@@ -41,9 +42,8 @@ std::string invocation_of_writer(const std::string& runs) {
   std::error_code failed;
   for (fs::directory_iterator one(runs, failed), end; !failed && one != end; one.increment(failed)) {
     if (one->path().extension() != ".status" || !is_newer_than(one->path(), kStatusLifetime)) continue;
-    std::ifstream file(one->path());
     boost::json::error_code invalid;
-    const auto status = boost::json::parse(std::string{std::istreambuf_iterator<char>(file), {}}, invalid);
+    const auto status = boost::json::parse(read_file(one->path()).value_or(""), invalid);
     const std::string role = text_at(status, "/seen/writer");
     if (role == "writer" || role == "leaving") return text_at(status, "/seen/invocation");
   }

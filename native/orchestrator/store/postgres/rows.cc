@@ -1,6 +1,7 @@
 #include "orchestrator/store/postgres/rows.h"
 
-#include "orchestrator/store/incarnations.h"
+#include <absl/strings/str_join.h>
+#include <absl/strings/str_split.h>
 
 namespace plan::orchestrator::postgres {
 
@@ -27,7 +28,7 @@ StoredConversation conversation(const Rows& rows, int i) {
           .received = rows.number(i, 1),
           .sent = rows.number(i, 2),
           .dropped = rows.number(i, 3),
-          .former = split_incarnations(rows.text(i, 10)),
+          .former = absl::StrSplit(rows.text(i, 10), ' ', absl::SkipEmpty()),
           .admitted_us = rows.number(i, 4),
           .released_us = rows.number(i, 5)};
 }
@@ -57,7 +58,7 @@ void add_conversations(Parameters& parameters, const Transaction& transaction) {
   for (const auto& row : transaction.conversations) {
     numbers.add_numbers({row.id, row.received, row.sent, row.dropped, row.admitted_us, row.released_us});
     texts.add_bytes(
-        {row.key.process, row.key.certname, row.key.resource, row.incarnation, join_incarnations(row.former)});
+        {row.key.process, row.key.certname, row.key.resource, row.incarnation, absl::StrJoin(row.former, " ")});
   }
   parameters.numbers(restarted).numbers(numbers).bytes(texts);
 }

@@ -1,14 +1,15 @@
-// A file descriptor that is closed at its end.
+// Owns a file descriptor, and closes it.
 #pragma once
 
 #include <unistd.h>
 
 #include <utility>
 
-namespace plan::watch {
+namespace plan {
 
 class Descriptor {
  public:
+  // A negative number, as open() returns after a failure, makes an invalid one.
   explicit Descriptor(int number = -1) : number_(number) {}
   ~Descriptor() {
     if (number_ >= 0) ::close(number_);
@@ -25,4 +26,4 @@ class Descriptor {
   int number_;
 };
 
-}  // namespace plan::watch
+}  // namespace plan
