@@ -12,7 +12,7 @@ using std::chrono::seconds;
 using values::Value;
 
 constexpr std::int64_t kMinute = 60;
-const values::Zone kUtc;
+const values::Zone kUtc = [](std::int64_t) { return 0; };
 
 std::int64_t whole_minutes(std::int64_t of_seconds) { return std::chrono::floor<minutes>(seconds(of_seconds)).count(); }
 
@@ -65,15 +65,19 @@ Clock::Reading Clock::read(std::string_view zone) {
   const values::Zone* known = zones_ ? zones_->find(zone) : (zone.empty() || zone == "UTC") ? &kUtc : nullptr;
   if (known == nullptr) throw values::EvaluationError("UNKNOWN_ZONE", "there is no time zone '" + std::string(zone) + "' on this machine");
   const std::int64_t at = std::chrono::floor<seconds>(minute_).time_since_epoch().count();
-  const values::Zone::Offset offset = known->at(at);
-  const std::int64_t ahead = offset.seconds - offset.before;
-  std::int64_t shown = whole_minutes(at + offset.seconds);
-  if (ahead > 0 && at < offset.since + kMinute && ahead <= kMostMinutes * kMinute) {
+  const values::Zone& offset_at = *known;
+  const std::int64_t offset = offset_at(at), most = kMostMinutes * kMinute;
+  const std::int64_t ahead = offset - offset_at(at - kMinute), back = offset_at(at - most) - offset;
+  std::int64_t shown = whole_minutes(at + offset);
+  if (ahead > 0 && ahead <= most) {
     const auto left_out = static_cast<std::uint32_t>(ahead / kMinute);
     skipped_ = std::max(skipped_, left_out);
     shown -= std::min(behind_, left_out);
-  } else if (ahead < 0 && at < offset.since - ahead && -ahead <= kMostMinutes * kMinute) {
-    shown = whole_minutes(offset.since - 1 + offset.before);
+  } else if (back > 0 && back <= most) {
+    // Clocks have been put back lately: stay at the latest minute that they have shown.
+    for (std::int64_t earlier = at - back; earlier < at; earlier += kMinute) {
+      shown = std::max(shown, whole_minutes(earlier + offset_at(earlier)));
+    }
   }
   return {describe(shown, at), static_cast<std::uint64_t>(shown), minute_ - origin_};
 }

@@ -10,7 +10,7 @@ std::optional<std::chrono::milliseconds> read_start_time(const std::string& text
     if (!read) continue;
     const std::int64_t time = read->nanoseconds / 1'000'000'000;
     const values::Zone& local = *zones.find("");
-    const std::int64_t ahead = read->offset ? *read->offset : local.at(time - local.at(time).seconds).seconds;
+    const std::int64_t ahead = read->offset ? *read->offset : local(time - local(time));
     return std::chrono::seconds(time - ahead);
   }
   return std::nullopt;

@@ -12,6 +12,6 @@ endif()
 
 plan_layer(values
   SOURCES access.cc arithmetic.cc collection.cc comparison.cc equality.cc hash.cc infer.cc instance_of.cc json.cc
-    json_read.cc json_text.cc mismatch.cc pcore.cc text.cc time.cc timespan_format.cc timestamp_format.cc value.cc written.cc zone.cc
+    json_read.cc json_text.cc mismatch.cc pcore.cc text.cc time.cc timespan_format.cc timestamp_format.cc value.cc written.cc
   DEPENDS base types
   SYSTEM plan_json_library)

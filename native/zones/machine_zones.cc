@@ -1,23 +1,16 @@
 #include "zones/machine_zones.h"
 
 #include <algorithm>
-#include <cstdlib>
-#include <fstream>
+#include <ctime>
+#include <filesystem>
+
+#include <absl/time/time.h>
 
 namespace plan::zones {
 
 namespace {
 
 using values::Zone;
-
-constexpr std::size_t kMostBytes = 256 * 1024;      // a hundred times what such a file has
-
-std::optional<Zone> zone_of_file(const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
-  std::string bytes(kMostBytes, '\0');
-  file.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));      // of a folder there is nothing to read
-  return Zone::read_file(std::string_view(bytes).substr(0, static_cast<std::size_t>(file.gcount())));
-}
 
 // "Area/Place": a name comes from plans, and leads to no other file.
 bool is_name(std::string_view name) {
@@ -27,39 +20,34 @@ bool is_name(std::string_view name) {
   });
 }
 
-std::optional<std::string> environment(const char* name) {
-  const char* value = std::getenv(name);
-  return value == nullptr ? std::nullopt : std::optional<std::string>(value);
+// The machine's own zone is the C library's, because TZ may hold a POSIX rule, which Abseil does not read.
+std::int64_t local_offset(std::int64_t seconds) {
+  const std::time_t time = seconds;
+  std::tm parts{};
+  ::localtime_r(&time, &parts);
+  return parts.tm_gmtoff;
 }
 
 }  // namespace
-
-MachineZones::MachineZones(std::optional<std::string> variable, Places places)
-    : variable_(std::move(variable)), places_(std::move(places)) {}
-MachineZones::MachineZones() : MachineZones(environment("TZ")) {}
 
 const Zone* MachineZones::find(std::string_view name) const {
   constexpr std::size_t kMostNames = 1000;        // plans can make up any number
   if (known_.size() > kMostNames) known_.clear();
   auto known = known_.find(name);
-  if (known == known_.end()) known = known_.emplace(name, name.empty() ? local() : read(name)).first;
-  return known->second ? &*known->second : nullptr;
+  if (known == known_.end()) known = known_.emplace(name, load(name)).first;
+  return known->second ? &known->second : nullptr;
 }
 
-// UTC needs no file: small images have none.
-std::optional<Zone> MachineZones::read(std::string_view name) const {
-  if (name == "UTC") return Zone();
-  return is_name(name) ? zone_of_file(places_.zones + "/" + std::string(name)) : std::nullopt;
-}
-
-// As the C library has it: UTC where nothing else can be made of it.
-Zone MachineZones::local() const {
-  if (!variable_) return zone_of_file(places_.local).value_or(Zone());
-  std::string_view name = *variable_;
-  if (name.starts_with(':')) name.remove_prefix(1);
-  if (name.starts_with('/')) return zone_of_file(std::string(name)).value_or(Zone());
-  if (const auto zone = read(name)) return *zone;
-  return Zone::read_rule(name).value_or(Zone());
+Zone MachineZones::load(std::string_view name) const {
+  if (name.empty()) return local_offset;
+  if (name == "UTC") return [](std::int64_t) { return 0; };  // small images have no file for it
+  if (!is_name(name)) return {};
+  // Abseil never forgets a name, not even one that it could not load, so it gets only the paths of real files.
+  std::error_code missing;
+  const std::filesystem::path file = std::filesystem::canonical(directory_ + "/" + std::string(name), missing);
+  absl::TimeZone zone;
+  if (missing || !absl::LoadTimeZone(file.native(), &zone)) return {};
+  return [zone](std::int64_t seconds) { return zone.At(absl::FromUnixSeconds(seconds)).offset; };
 }
 
 }  // namespace plan::zones

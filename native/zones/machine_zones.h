@@ -1,34 +1,25 @@
-// The time zones of this machine, each read when it is asked for first. Belongs to one thread at a time.
+// The time zones of this machine. A process reads each zone once, so it sees new tzdata only after a restart.
+// An object belongs to one thread at a time.
 #pragma once
 
 #include <map>
-#include <optional>
 #include <string>
+#include <utility>
 
 #include "values/zone.h"
 
 namespace plan::zones {
 
-struct Places {
-  std::string zones = "/usr/share/zoneinfo";
-  std::string local = "/etc/localtime";
-};
-
 class MachineZones final : public values::Zones {
  public:
-  // `variable`: the value of TZ, if it is set; it says what "" is.
-  explicit MachineZones(std::optional<std::string> variable, Places places = {});
-  // As programs see the machine: with TZ of the environment.
-  MachineZones();
+  explicit MachineZones(std::string directory = "/usr/share/zoneinfo") : directory_(std::move(directory)) {}
   [[nodiscard]] const values::Zone* find(std::string_view name) const override;
 
  private:
-  [[nodiscard]] std::optional<values::Zone> read(std::string_view name) const;
-  [[nodiscard]] values::Zone local() const;
+  [[nodiscard]] values::Zone load(std::string_view name) const;
 
-  std::optional<std::string> variable_;
-  Places places_;
-  mutable std::map<std::string, std::optional<values::Zone>, std::less<>> known_;
+  std::string directory_;
+  mutable std::map<std::string, values::Zone, std::less<>> known_;  // with empty functions for unknown names
 };
 
 }  // namespace plan::zones

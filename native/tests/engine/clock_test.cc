@@ -11,14 +11,21 @@ namespace {
 using testing::ElementsAre;
 using testing::HasSubstr;
 
-class TwoZones final : public values::Zones {
+// Berlin's clocks in 2026.
+std::int64_t berlin_offset(std::int64_t seconds) {
+  const auto utc = [](std::string_view text) { return *values::parse_timestamp(text) / 1'000'000'000; };
+  static const std::int64_t spring = utc("2026-03-29T01:00:00"), autumn = utc("2026-10-25T01:00:00");
+  return seconds >= spring && seconds < autumn ? 7200 : 3600;
+}
+
+class FakeZones final : public values::Zones {
  public:
   [[nodiscard]] const values::Zone* find(std::string_view name) const override {
     return name.empty() ? &berlin_ : name == "UTC" ? &utc_ : nullptr;
   }
 
  private:
-  values::Zone berlin_ = *values::Zone::read_rule("CET-1CEST,M3.5.0,M10.5.0/3"), utc_;
+  values::Zone berlin_ = berlin_offset, utc_ = [](std::int64_t) { return 0; };
 };
 
 // A machine in Berlin that looks at its plan whenever that wants it.
@@ -26,7 +33,7 @@ class ClockTest : public testing::Test {
  protected:
   void make(const std::string& members, std::string_view from) {
     program_ = program_of(bundle_of("plan t { output String seen\n input Any jobs\n " + members + " }"));
-    setup_ = {"t", {"db1", "T[x]"}, "x", value_of("{}"), {}, {}, {}, std::make_shared<TwoZones>()};
+    setup_ = {"t", {"db1", "T[x]"}, "x", value_of("{}"), {}, {}, {}, std::make_shared<FakeZones>()};
     now_ = time(from);
     engine_ = Engine::create(program_, setup_, now_).value();
     engine_->step(Tick{}, now_);

@@ -1,1 +1,1 @@
-plan_test(values SOURCES values_test.cc json_test.cc written_test.cc zone_test.cc DEPENDS values)
+plan_test(values SOURCES values_test.cc json_test.cc written_test.cc DEPENDS values)

@@ -1,6 +1,7 @@
 #include "zones/machine_zones.h"
 
 #include <cstdlib>
+#include <ctime>
 #include <filesystem>
 #include <fstream>
 
@@ -28,7 +29,6 @@ class MachineZonesTest : public testing::Test {
     write("zones/Area/Place", fixed_zone(5));
     write("zones/damaged", "TZif");
     write("outside", fixed_zone(7));
-    write("local", fixed_zone(3));
   }
   ~MachineZonesTest() override { fs::remove_all(root_); }
 
@@ -36,35 +36,41 @@ class MachineZonesTest : public testing::Test {
     fs::create_directories((root_ / name).parent_path());
     std::ofstream(root_ / name, std::ios::binary) << bytes;
   }
-  [[nodiscard]] MachineZones zones(std::optional<std::string> variable = std::nullopt) const {
-    return MachineZones(std::move(variable), {root_ / "zones", root_ / "local"});
-  }
-  [[nodiscard]] std::int64_t local(std::optional<std::string> variable = std::nullopt) const {
-    return zones(std::move(variable)).find("")->at(0).seconds / 3600;
-  }
 
   fs::path root_;
 };
 
 TEST_F(MachineZonesTest, AreFoundByName) {
-  const MachineZones all = zones();
-  EXPECT_EQ(all.find("Area/Place")->at(0).seconds, 5 * 3600);
-  EXPECT_EQ(all.find("UTC")->at(0).seconds, 0);
+  const MachineZones all(root_ / "zones");
+  EXPECT_EQ((*all.find("Area/Place"))(0), 5 * 3600);
+  EXPECT_EQ((*all.find("UTC"))(0), 0);
   for (const char* name : {"Area", "Area/Nowhere", "damaged", "../outside", "Area/../../outside", "/etc/localtime", "."}) {
     EXPECT_EQ(all.find(name), nullptr) << name;
   }
 }
 
-TEST_F(MachineZonesTest, TheMachinesOwnIsWhatTzSaysOrItsFile) {
-  EXPECT_EQ(local(), 3);
-  EXPECT_EQ(local("Area/Place"), 5);
-  EXPECT_EQ(local(":Area/Place"), 5);
-  EXPECT_EQ(local((root_ / "outside").string()), 7);
-  EXPECT_EQ(local("XYZ-4"), 4);
-  EXPECT_EQ(local(""), 0);
-  EXPECT_EQ(local("Area/Nowhere"), 0);
-  fs::remove(root_ / "local");
-  EXPECT_EQ(local(), 0);
+TEST_F(MachineZonesTest, FollowDaylightSavingBeyondTheLastEntryOfTheFile) {
+  const MachineZones all;
+  const values::Zone* berlin = all.find("Europe/Berlin");
+  ASSERT_NE(berlin, nullptr) << "install tzdata";
+  for (const std::int64_t spring : {1'774'746'000LL, 4'109'878'800LL}) {  // 29 March 2026, 28 March 2100
+    EXPECT_EQ((*berlin)(spring - 1), 3600);
+    EXPECT_EQ((*berlin)(spring), 7200);
+  }
+}
+
+TEST_F(MachineZonesTest, TheMachinesOwnFollowsTz) {
+  const auto hours = [](const std::string& variable) {
+    setenv("TZ", variable.c_str(), 1);
+    tzset();
+    return (*MachineZones().find(""))(0) / 3600;
+  };
+  EXPECT_EQ(hours("Asia/Tokyo"), 9);
+  EXPECT_EQ(hours(":Asia/Tokyo"), 9);
+  EXPECT_EQ(hours(root_ / "outside"), 7);
+  EXPECT_EQ(hours("XYZ-4"), 4);
+  EXPECT_EQ(hours("Area/Nowhere"), 0);
+  EXPECT_EQ(hours(""), 0);
 }
 
 }  // namespace
