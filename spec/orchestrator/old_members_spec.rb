@@ -111,11 +111,9 @@ RSpec.describe 'A member whose release of the module is too old' do
     end
   end
 
-  it 'gets the outlook again after its upgrade, since it has dropped the fields that it did not know' do
-    cluster.member(2).publish(module_release: nil)
-    make_old
+  it 'gets the outlook again after any upgrade, since it has dropped the fields that it did not know' do
     old.outlook.delete('keys')
-    old.publish(module_release: ScriptedMember::RELEASE)
+    old.publish(module_release: '0.100.0')
     expect(old.outlook).to include('keys')
   end
 end
