@@ -92,9 +92,9 @@ module Lab
     # db3 leaves with its Puppet certificate, after it has learnt of the new authority.
     def move_keys_halfway
       declare_cluster({ 'own_keys' => true }, BY_BACKUP)
-      [1, 2, 3].each { |number| expect_ok run_agent(member(number)) }
+      [1, 3].each { |number| expect_ok run_agent(member(number)) }
       member(3).shut_down
-      [1, 2, 1].each { |number| expect_ok run_agent(member(number)) }
+      [2, 1].each { |number| expect_ok run_agent(member(number)) }
       expect keyring(member(1))['previous'] == 'puppet', 'db1 does not use the new keys yet'
       note await_status(/their change waits for db3/)
     end
