@@ -17,11 +17,11 @@
 #   Each member uses the new secret after its next run, without a restart; the old one is valid until all members have
 #   the new one.
 # @param replication_tls
-#   Whether members use TLS with each other. A change takes effect at the next start of each member and
-#   interrupts nothing; restarted members and the others can still communicate.
+#   Whether members use TLS with each other. The members of a cluster without it restart twice in turn to get it.
+#   `false` takes effect at the next start of each member; restarted members and the others can still communicate.
 # @param own_keys
-#   Whether members recognize each other by keys of this cluster, instead of their Puppet certificates. By default a new
-#   cluster has its own keys, and an existing one stays as it is. After a change the members restart in turn.
+#   Whether members recognize each other by keys of this cluster, instead of their Puppet certificates. Only `false` keeps
+#   the latter. After a change the members restart in turn.
 # @param key_version
 #   Change this number to replace the cluster's own keys. The members restart in turn.
 # @param allow_read_only
@@ -71,8 +71,8 @@ define galera::cluster (
   $accept.filter |$one| { $one['member'] =~ Pattern[/\A[^.]+\z/] and $trusted['certname'] =~ Pattern[/\./] }.each |$one| {
     warning("Galera::Cluster[${title}]: 'accept' needs a member's whole certname, such as ${one['member']}.${trusted['domain']}")
   }
-  if $key_version and $own_keys != true {
-    warning("Galera::Cluster[${title}]: key_version has an effect only on a cluster with its own keys; set own_keys => true")
+  if $key_version and $own_keys == false {
+    warning("Galera::Cluster[${title}]: key_version has no effect with own_keys => false")
   }
   if $own_keys and $replication_tls == false {
     warning("Galera::Cluster[${title}]: own_keys has no effect with replication_tls => false")

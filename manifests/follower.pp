@@ -45,8 +45,8 @@
 #   not set this variable in an option file of your own, because that would replace them all. A change restarts nothing,
 #   and takes effect at the next start of each member.
 # @param sst_tls
-#   Whether state transfers are encrypted in a cluster with `replication_tls`. Default: only those by mariabackup.
-#   With `true`, rsync uses stunnel and needs the package stunnel4 on every member.
+#   Whether state transfers are encrypted in a cluster with `replication_tls`. With rsync, the member installs stunnel
+#   for that. By default a running cluster begins once all members have it; `true` does not wait for the others.
 # @param client_tls
 #   The certificate for database clients: the paths `certificate` and `key`, and the `names` to which clients connect
 #   (docs/certificates.md). Members restart in turn to begin with it, and take a renewed one without a restart.

@@ -68,8 +68,8 @@
 #   not set this variable in an option file of your own, because that would replace them all. A change restarts nothing,
 #   and takes effect at the next start of each member.
 # @param sst_tls
-#   Whether state transfers are encrypted in a cluster with `replication_tls`. Default: only those by mariabackup.
-#   With `true`, rsync uses stunnel and needs the package stunnel4 on every member.
+#   Whether state transfers are encrypted in a cluster with `replication_tls`. With rsync, the member installs stunnel
+#   for that. By default a running cluster begins once all members have it; `true` does not wait for the others.
 # @param client_tls
 #   The certificate for database clients: the paths `certificate` and `key`, and the `names` to which clients connect
 #   (docs/certificates.md). Members restart in turn to begin with it, and take a renewed one without a restart.
@@ -143,9 +143,15 @@ define galera::host (
     fail('this node cannot be a replica and a member: set galera::replica to absent, or remove the member and its backups')
   }
 
+  # SELinux does not let the server run stunnel, so only mariabackup can encrypt there.
+  $is_confined     = $facts.dig('os', 'selinux', 'enforced') == true
+  $backup_packages = $sst_packages.lest || { if $is_confined { ['mariadb-backup', 'socat', 'openssl'] } }
+  $stunnel         = if $facts['os']['family'] == 'Debian' { 'stunnel4' } else { 'stunnel' }
+  $bans_stunnel    = defined(Package[$stunnel]) and Package[$stunnel]['ensure'] in ['absent', 'purged']
+
   # The newest mariadb-backup would upgrade a pinned server, and the site may not want a package at all.
-  $declared  = (['mariadb-server', 'mariadb-server-galera'] + $sst_packages.lest || { [] }).filter |$one| { defined(Package[$one]) }
-  $is_banned = $declared.any |$one| { Package[$one]['ensure'] in ['absent', 'purged'] and $one in $sst_packages }
+  $declared  = (['mariadb-server', 'mariadb-server-galera'] + $backup_packages.lest || { [] }).filter |$one| { defined(Package[$one]) }
+  $is_banned = $declared.any |$one| { Package[$one]['ensure'] in ['absent', 'purged'] and $one in $backup_packages }
   $is_pinned = $package_ensure =~ Pattern[/\d/] or $facts['galera_server_held'] == true or $declared.any |$one| {
     $one =~ /\Amariadb-server/ and (Package[$one]['ensure'] =~ Pattern[/\d/] or Package[$one]['mark'] == 'hold')
   }
@@ -166,7 +172,8 @@ define galera::host (
     'datadir'                => $datadir,
     'config_file'            => $config_file.lest || { $galera::config_file },
     'wsrep_sst_method'       => $wsrep_sst_method,
-    'sst_packages'           => if $sst_packages and !$is_given { if $is_pinned or $is_banned { [] } else { $sst_packages } },
+    'sst_packages'           => if $backup_packages and !$is_given { if $is_pinned or $is_banned { [] } else { $backup_packages } },
+    'stunnel_package'        => unless $is_confined or $bans_stunnel { $stunnel },
     'wsrep_provider'         => $wsrep_provider.lest || { $galera::wsrep_provider },
     'wsrep_provider_options' => $wsrep_provider_options,
     'sst_tls'                => $sst_tls,

@@ -16,5 +16,5 @@ type Galera::Acceptable_check = Enum[
   'applier_settings', 'buffered_data', 'fence_unreadable', 'large_transaction', 'member_copied', 'member_overloaded',
   'old_galera', 'security_fixes', 'transfer_at_risk', 'two_sites', 'unreplicated_tables', 'untested',
   'upgrade', 'upgrade_unfinished', 'weak_durability', 'weight', 'writer_full', 'writer_unreachable', 'writes_stalled',
-  'zero_state_uuid', 'zones', 'comparison_running',
+  'zero_state_uuid', 'zones', 'comparison_running', 'clear_text',
 ]

@@ -17,6 +17,7 @@
 # `key_holders`: the nodes that were sent the keyring's newest authority.
 # `entropy_request`: when this number changes, members report their keys with new entropy.
 # `sst_default`: the method of state transfers for the members that leave it to the cluster.
+# `sst_tls`: the members encrypt transfers by rsync. `tls_restarts`: those that are to restart on the way to TLS.
 # `local_writes`: whether members take writes to tables that do not replicate.
 # `without_accounts`: the members that should not be donors, whatever their fault.
 #
@@ -49,6 +50,8 @@ type Galera::Outlook = Struct[{
   Optional[entropy_request]  => Integer[1],
   Optional[local_writes]     => Enum['allowed', 'refused'],
   Optional[sst_default]      => Galera::Sst_method,
+  Optional[sst_tls]          => Boolean,
+  Optional[tls_restarts]     => Array[String],
   Optional[without_accounts] => Array[String],
   Optional[void_lines]       => Hash[String[1], Integer[1]],
   Optional[emergency_starts] => Hash[String[1], Integer[-1]],

@@ -21,7 +21,10 @@
 # `unkept`: why its data could not be kept aside at the last attempt to replace it, and for which `Galera::Rebuild`.
 # `sst_methods`: the `wsrep_sst_method` of its `running` server, and the one for its `next` start.
 # `sst_default`: the cluster's choice of that method, as the member's option file records it.
-# `accounts_lost`, `local_writes`: see `galera_observe`. `avoided_donors`: the `without_accounts` of its outlook.
+# `sst_tls`: its option file has encryption of transfers `on`, it is `ready` for that, or it is `lacking` stunnel.
+# A member that is not to encrypt leaves it out.
+# `accounts_lost`, `local_writes`, `restart_refusal`: see `galera_observe`.
+# `avoided_donors`: the `without_accounts` of its outlook.
 # `order`: the id of the `Galera::Order` that it has done.
 # `unreachable`: the members, by certname, that it could not reach lately, while its server waits to merge with them.
 #
@@ -74,6 +77,8 @@ type Galera::Report = Struct[{
   Optional[protocol_refused] => Optional[Boolean],
   Optional[recovery_error]   => Optional[String],
   Optional[sst_default]      => Optional[Galera::Sst_method],
+  Optional[restart_refusal]  => Optional[String],
+  Optional[sst_tls]          => Optional[Enum['on', 'ready', 'lacking']],
   Optional[sst_methods]      => Optional[Struct[{ running => String, next => String }]],
   Optional[accounts_lost]    => Optional[Boolean],
   Optional[avoided_donors]   => Optional[Array[String]],

@@ -135,7 +135,7 @@ RSpec.describe 'parameters as people type them' do
     "#{replica} } galera::haproxy { 'c': }" => /is a replica, which needs port 3306/,
     "#{replica} } #{backup} ensure => absent }" => /keeps its server from starting/,
     "#{member} ensure => absent } #{replica} }" => /keeps its server from starting/,
-    "#{cluster} key_version => 2 }" => /set own_keys/,
+    "#{cluster} key_version => 2, own_keys => false }" => /key_version has no effect/,
     "#{cluster} own_keys => true, replication_tls => false }" => /own_keys has no effect/,
     "#{member} } #{backup} replicas => true, fenced => true }" => /that both sites share/,
     "#{member} } galera::haproxy { 'c': bind => '127.0.0.1:3306' }" => /bind-address/ }.each do |manifest, warning|

@@ -9,7 +9,7 @@ RSpec.describe "a cluster's keys in the real daemon, with fake members" do
   before(:all) { @daemon = ReusableDaemon.new }
   after(:all) { @daemon.stop }
 
-  let(:parameters) { {} }
+  let(:parameters) { { own_keys: nil } }
   let(:cluster) { StagedCluster.new(@daemon, **parameters) }
 
   def keys
@@ -26,15 +26,17 @@ RSpec.describe "a cluster's keys in the real daemon, with fake members" do
   end
 
   it 'are created with the first grant' do
-    @daemon.serve(FakeMembers.bundle)
+    @daemon.serve(FakeMembers.bundle, own_keys: nil)
     leader = FakeMember.new(@daemon, 'db1.example.com', []).tap(&:join).tap(&:report_keys)
     expect(leader.keys).to eq('undecided')
     leader.empty
     expect(leader.keys).to include('revision' => 1, 'current' => include('__ptype' => 'Sensitive'))
   end
 
-  it 'stay those of Puppet in an existing cluster' do
-    expect([confirm(1, 2, 3), notice]).to eq(['puppet', nil])
+  it 'replace those of Puppet in an existing cluster, which is degraded until then' do
+    expect([keys, notice, cluster.members.overview['health']]).to match(['requested', /waits for db1/, 'degraded'])
+    5.times { confirm(1, 2, 3) }
+    expect([keys['current'], notice, cluster.members.overview['health']]).to match([be_a(Hash), nil, 'healthy'])
   end
 
   it 'come back from the members in their newest revision, and appear in no answer to operators' do
@@ -48,7 +50,7 @@ RSpec.describe "a cluster's keys in the real daemon, with fake members" do
   it 'are not taken from a machine with other data, or with none' do
     cluster.member(2).empty
     cluster.member(3).stopped(state_uuid: ScriptedMember::STATE_UUID.succ, seqno: 1)
-    expect(confirm(2, 3, keyring: own)).to eq('puppet')
+    expect(confirm(2, 3, keyring: own)).to eq('requested')
   end
 
   it 'change when a removed member has left the component' do
@@ -84,14 +86,14 @@ RSpec.describe "a cluster's keys in the real daemon, with fake members" do
   describe 'a new secret' do
     def declare(member = cluster.member(1), **changed)
       before = member.outlook
-      @daemon.redeclare(FakeMembers.bundle, changed)
+      @daemon.redeclare(FakeMembers.bundle, own_keys: nil, **changed)
       Timeout.timeout(30) { nil while member.outlook == before }
       member.outlook['entropy_request']
     end
 
     it 'differs between two equal stores, and needs only one member' do
       secrets = %w[one other].map do |entropy|
-        members = StagedCluster.new(@daemon).then { |twin| [1, 2, 3].map { |number| twin.member(number) } }
+        members = StagedCluster.new(@daemon, own_keys: nil).then { |twin| [1, 2, 3].map { |number| twin.member(number) } }
         members.each { |member| member.report_keys(own, entropy: secret['in the copy']) }
         request = declare(members.first, key_version: 2)
         members.first.report_keys(own, entropy: secret[entropy], entropy_request: request)
@@ -126,14 +128,8 @@ RSpec.describe "a cluster's keys in the real daemon, with fake members" do
       expect(confirm(3, entropy_request: second)).to include('next', 'version' => 3)
     end
 
-    it "waits likewise when the cluster leaves Puppet's certificates" do
-      confirm(1, 2, 3)
-      declare(own_keys: true)
-      expect([keys, confirm(1)]).to match(['requested', include('next')])
-    end
-
     it 'waits likewise if key_version changes before the first start' do
-      @daemon.serve(FakeMembers.bundle)
+      @daemon.serve(FakeMembers.bundle, own_keys: nil)
       leader = FakeMember.new(@daemon, 'db1.example.com', []).tap(&:join).tap(&:report_keys)
       declare(leader, key_version: 2)
       leader.empty
@@ -141,9 +137,7 @@ RSpec.describe "a cluster's keys in the real daemon, with fake members" do
     end
   end
 
-  context 'with own_keys' do
-    let(:parameters) { { own_keys: true } }
-
+  context "of a cluster that has Puppet's" do
     it 'take each step only when all servers have loaded the one before' do
       steps = Array.new(3) do
         before = keys
@@ -178,6 +172,18 @@ RSpec.describe "a cluster's keys in the real daemon, with fake members" do
 
   context 'with own_keys => false' do
     let(:parameters) { { own_keys: false } }
+
+    it 'stay those of Puppet' do
+      expect([confirm(1, 2, 3), notice]).to eq(['puppet', nil])
+    end
+
+    it 'need fresh entropy when that is removed' do
+      confirm(1, 2, 3)
+      before = cluster.member(1).outlook
+      @daemon.redeclare(FakeMembers.bundle, own_keys: nil)
+      Timeout.timeout(30) { nil while cluster.member(1).outlook == before }
+      expect([keys, confirm(1)]).to match(['requested', include('next')])
+    end
 
     it 'go back to those of Puppet' do
       confirm(1, 2, 3, keyring: own)

@@ -1,5 +1,5 @@
 # galera::cluster with real galera::host members. `resources` stands in for their database servers.
-set: { cluster_size: 2 }
+set: { cluster_size: 2, own_keys: false }
 members:
   db1: { plan: galera::host, set: { host: db1, address: 10.0.0.1 } }
   db2: { plan: galera::host, set: { host: db2, address: 10.0.0.2 } }

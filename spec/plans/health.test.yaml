@@ -1,6 +1,7 @@
 # The health, by what the watchers of db1, db2 and db3 report. `resources` stands in for their database servers.
 plan: galera::cluster
 files: [../../plans/cluster.plan]
+set: { own_keys: false }
 members:
   db1: { plan: galera::host, set: { host: db1, address: 10.0.0.1 } }
   db2: { plan: galera::host, set: { host: db2, address: 10.0.0.2 } }

@@ -1,6 +1,7 @@
 # db3 has left the cluster at position 20. `resources` stands in for the members' database servers.
 plan: galera::cluster
 files: [../../plans/cluster.plan]
+set: { own_keys: false }
 members:
   db1: { plan: galera::host, set: { host: db1, address: 10.0.0.1 } }
   db2: { plan: galera::host, set: { host: db2, address: 10.0.0.2 } }

@@ -2,7 +2,7 @@
 # stays in $resources_to_sync.
 plan: galera::cluster
 files: [../../plans/cluster.plan]
-set: { cluster_size: 2 }
+set: { cluster_size: 2, own_keys: false }
 members:
   db1: { plan: galera::host, set: { host: db1, address: 10.0.0.1 } }
   db2: { plan: galera::host, set: { host: db2, address: 10.0.0.2 } }

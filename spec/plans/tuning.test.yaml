@@ -2,7 +2,7 @@
 # $resources_to_sync, so a test that ends with an empty queue has requested nothing else.
 plan: galera::cluster
 files: [../../plans/cluster.plan]
-set: { cluster_size: 2 }
+set: { cluster_size: 2, own_keys: false }
 members:
   db1:
     plan: galera::host

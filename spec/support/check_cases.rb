@@ -20,7 +20,7 @@ module CheckCases
     'another code comes with it' => %w[writer_full],
     'it still does its work' => %w[agent_disabled agent_noop arbitrator_detached archiver_failed backup_failed
                                    client_certificate_expiring client_certificate_refused disk_low expiry_failed
-                                   hosts_can_be_blocked member_crashes rehearsal_error replica_stopped
+                                   clear_text hosts_can_be_blocked member_crashes rehearsal_error replica_stopped
                                    settings_reverted stop_delayed fence_unreadable member_copied]
   }.values.flatten.freeze
   # Of the clusters that are not declared as usual
@@ -116,6 +116,7 @@ module CheckCases
   }.freeze
 
   KEYS = {
+    'clear_text' => -> { member(3).synced(seqno: 42, sst_tls: 'lacking') },
     'old_keys_trusted' => -> { member(1).report_keys },
     'client_certificate_refused' => -> { member(3).announce(certificate: { refusal: 'it has another name' }) },
     'client_certificate_expiring' => -> { member(3).announce(certificate: { renew_from: 1, expires: 4_000_000_000 }) },

@@ -25,7 +25,7 @@ class FormedCluster
     joins = exchanges.flat_map { |one| one['messages'] }.select { |message| message['kind'] == 'join' }
     joins.each { |message| message['value']['module_release'] = ScriptedMember::RELEASE }
     files = PuppetX::Plan::Bundler.bundle('galera::cluster', 'galera' => root)['files']
-    @daemon = Daemon.new(title: TITLE, plan: 'galera::cluster', parameters: { cluster_size: 3 },
+    @daemon = Daemon.new(title: TITLE, plan: 'galera::cluster', parameters: { cluster_size: 3, own_keys: false },
                          files: files.to_h { |file| file.values_at('path', 'text') })
     @members = exchanges.to_h { |one| [one['certname'], Member.new(@daemon, one)] }.sort.to_h
     @daemon.start

@@ -61,7 +61,10 @@ class ReusableDaemon < Daemon
 
   private
 
+  # Fake members report keys only if a spec tells them to. Such a spec gets the default by `own_keys: nil`.
   def declare_bundle(bundle, parameters)
+    is_galera = bundle['files'].any? { |file| file['path'].end_with?('/cluster/transfers.plan') }
+    parameters = { own_keys: false, **parameters }.compact if is_galera
     declare(TITLE, bundle['plan'], bundle['files'].to_h { |file| file.values_at('path', 'text') }, parameters)
   end
 

@@ -9,6 +9,7 @@ module Lab
 
     # Seconds from the start to the end of each step, in order.
     attr_reader :timeline
+    attr_writer :provider_options
 
     # `cluster`: its wsrep_cluster_name.
     def initialize(machines, cluster: 'by_hand')
@@ -64,6 +65,7 @@ module Lab
         default_storage_engine = InnoDB
         innodb_autoinc_lock_mode = 2
         bind-address = 0.0.0.0
+        #{"wsrep_provider_options = \"#{@provider_options}\"" if @provider_options}
       CONF
     end
 

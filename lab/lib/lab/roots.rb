@@ -24,6 +24,8 @@ module Lab
     TRUSTED = '/etc/ssl/certs/ca-certificates.crt'
 
     DATABASE = %w[mariadb-server mariadb-backup galera-4 galera-arbitrator-4 rsync socat].freeze
+    # What a member's plan installs for rsync.
+    TRANSFER = %w[stunnel4].freeze
     # What the scenario rolling-defaults installs.
     WEB = %w[nginx].freeze
     # What galera::backup installs.
@@ -33,7 +35,7 @@ module Lab
 
     MEMBERS = Platform::ALL.to_h do |platform|
       [platform.name, { suite: platform.suite, include: BASE + platform.packages, gems: platform.gems,
-                        repository: DATABASE + WEB + BACKUP, imitation: platform.imitation }.compact]
+                        repository: DATABASE + TRANSFER + WEB + BACKUP, imitation: platform.imitation }.compact]
     end
     MEMBERS_WITH_DATABASE = MEMBERS.to_h do |name, recipe|
       of_debian = { include: recipe[:include] + DATABASE - %w[galera-arbitrator-4] }

@@ -76,7 +76,9 @@ Puppet::Type.newtype(:galera_observe) do
     | `datadir` | the data directory that was checked |
     | `sets_datadir` | whether `config_file` has to set that directory |
     | `sst_default` | `mariabackup` if `config_file` records that as the cluster's choice |
+    | `sst_ssl_mode` | the `ssl-mode` for state transfers in `config_file` |
     | `has_backup_programs` | whether the programs for that method are installed |
+    | `restart_refusal` | with `check_restart`, why the option files would keep a running server from being restarted |
     | `stunnel` | whether the program `stunnel` is installed, which rsync needs for encryption |
     | `own_max_connect_errors` | whether an option file or an argument of the server sets a lower `max_connect_errors` than the module |
     | `own_sync_binlog` | whether an option file or an argument of the server sets `sync_binlog` to a value other than 1 |
@@ -143,6 +145,10 @@ Puppet::Type.newtype(:galera_observe) do
     desc 'Files to check for, such as those that ask for a reboot.'
     defaultto []
     munge { |value| Array(value) }
+  end
+
+  newparam(:check_restart) do
+    desc 'Whether to find out `restart_refusal`, which runs mariadbd twice.'
   end
 
   newparam(:stop_timeout) do

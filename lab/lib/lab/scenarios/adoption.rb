@@ -11,15 +11,18 @@ module Lab
     def cluster_by_hand(name = 'by_hand')
       formation = HandFormation.new(cluster.members, cluster: name)
       formation.prepare
+      yield formation if block_given?
       formation.call
       member(1).run('mariadb', input: File.read(File.join(Environment.source_dir, Environment::SNAPSHOT)))
     end
   end
 end
 
-Lab::Scenario.define 'adoption', 'a cluster made by hand is taken over, nothing restarts; an outage of it ends well' do
+Lab::Scenario.define 'adoption', 'without TLS, a cluster made by hand is taken over without a restart; it recovers' do
   manual_runs
   fresh_cluster
+  declare_cluster({ 'replication_tls' => false })
+  self.class.spoilt = true
   cluster_by_hand
   @bootstraps = self.class.bootstraps(cluster.members)
   keep_ledger do |ledger|

@@ -211,7 +211,7 @@ Lab::Scenario.define 'how-to-adopt', 'a cluster made by hand is taken over as do
   clean_machines
   cluster_by_hand('shop')
   install_module
-  keep_ledger { expect_databases_untouched { follow(how_to, Lab::Scenario::ADOPTION) } }
+  keep_ledger { follow(how_to, Lab::Scenario::ADOPTION) }
 ensure
   back_to_usual
 end

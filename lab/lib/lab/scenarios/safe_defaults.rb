@@ -51,7 +51,11 @@ end
 Lab::Scenario.define 'transfer-without-stunnel', 'rsync is to encrypt and stunnel is missing: nothing is sent' do
   manual_runs
   formed_cluster
-  change('member_parameters' => { 'sst_tls' => true })
+  self.class.spoilt = true
+  cluster.members.each do |machine|
+    machine.run('dpkg', '--purge', 'stunnel4')
+    forbid_stunnel(machine)
+  end
   runs = expect_databases_untouched { run_together }
   runs.each do |run|
     expect run.output.match?(/Error:.*package stunnel4.*SELinux/), "#{run.name} does not say what is missing"
@@ -68,8 +72,8 @@ Lab::Scenario.define 'transfer-without-stunnel', 'rsync is to encrypt and stunne
   member(3).run('systemctl', 'stop', Lab::Settings::MARIADB_UNIT)
   expect run_agent(member(3)).output.match?(/was not started: .*stunnel/), 'the agent of db3 tried to start it'
 
-  note 'without sst_tls it joins'
-  change({})
+  note 'with sst_tls => false it joins'
+  change('member_parameters' => { 'sst_tls' => false })
   expect_ok [run_agent(member(1)), run_agent(member(2)), run_agent(member(3))]
   expect_whole
 end

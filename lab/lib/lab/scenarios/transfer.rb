@@ -126,17 +126,6 @@ module Lab
       server.apply_own_catalog
     end
 
-    # By hand, as an operator does: the next one when the one before is Synced.
-    def restart_one_by_one
-      cluster.members.each do |machine|
-        note "systemctl restart mariadb on #{machine.name}"
-        machine.run('systemctl', 'restart', Settings::MARIADB_UNIT)
-        Shell.wait_until("#{machine.name} to be Synced", seconds: 90, every: 0.2) do
-          Status.wsrep(machine)&.fetch('wsrep_local_state_comment', nil) == 'Synced'
-        end
-      end
-    end
-
     # Where a search has to find it.
     def plant(machine)
       machine.run('bash', '-c', 'sleep 1; true', PLANTED)
@@ -170,15 +159,14 @@ Lab::Scenario.define 'transfer-method-changed', 'a running cluster changes from 
   expect_everywhere 'SELECT @@wsrep_sst_method', /\Amariabackup\z/
 end
 
-Lab::Scenario.define 'transfer-rsync-tls', 'with sst_tls, rsync sends through stunnel with the keys of the cluster' do
+Lab::Scenario.define 'transfer-rsync-tls', 'rsync sends clear text only while sst_tls is false' do
   manual_runs
-  formed_cluster
+  formed_cluster('member_parameters' => { 'sst_tls' => false })
   self.class.spoilt = true
-  cluster.members.each { |machine| install_package(machine, 'stunnel4') }
   expect row_on_the_wire { take_full_transfer(member(3)) }.positive?, 'the row was not seen without sst_tls'
   expect member(3).run('journalctl', '-t', 'rsyncd').match?(/rsync to \S+ from \h+@/), 'no donor had to log in'
-  change('member_parameters' => { 'sst_tls' => true })
-  expect_ok(expect_databases_untouched { run_together })
+  change({})
+  expect_databases_untouched { 2.times { expect_ok run_together } }
   expect row_on_the_wire { take_full_transfer(member(3)) }.zero?, 'a row was seen on the wire'
   expect_whole
 end
@@ -255,14 +243,8 @@ Lab::Scenario.define 'tls-on-in-a-living-cluster', 'TLS is turned on while rows 
   expect row_on_the_wire.positive?, 'the row was not seen on a wire without TLS: would it be seen at all?'
   ledger = Lab::Ledger.new(cluster.members)
   ledger.keep do
-    expect_databases_untouched do
-      declare_cluster({ 'replication_tls' => true })
-      expect_ok run_together
-    end
-    restart_one_by_one
-    expect_replication(ssl: true, dynamic: true)
-    2.times { expect_ok run_together } # what the last one says comes to the others in their next run
-    restart_one_by_one
+    declare_cluster({ 'replication_tls' => true })
+    run_until_settled(rounds: 10)
     expect_replication(ssl: true)
   end
   expect_all_rows(ledger)

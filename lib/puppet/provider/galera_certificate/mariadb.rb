@@ -16,16 +16,18 @@ Puppet::Type.type(:galera_certificate).provide(:mariadb) do
   desc 'MariaDB on Linux.'
 
   def current
-    files.current? ? :true : :false
+    (!foreign_files || files.adopted?(invocation)) && files.current? ? :true : :false
   end
 
   def current=(_value)
+    files.adopt(foreign_files, invocation, server.datadir) if foreign_files
     files.write(invocation) { resource[:restart] ? restart(resource[:restart]) : reload }
   end
 
   def plan_data
     files.add_holders(Array(resource[:holders])) unless resource.noop?
-    files.state.merge('entropy' => Puppet::Pops::Types::PSensitiveType::Sensitive.new(SecureRandom.hex(32)))
+    state = foreign_files ? files.state.merge('loaded' => false) : files.state
+    state.merge('entropy' => Puppet::Pops::Types::PSensitiveType::Sensitive.new(SecureRandom.hex(32)))
   end
 
   private
@@ -36,8 +38,19 @@ Puppet::Type.type(:galera_certificate).provide(:mariadb) do
     unit.invocation if unit&.running?
   end
 
+  # The site's own files, with which the server of an adopted cluster may still run; otherwise nil
+  def foreign_files
+    return @foreign_files if defined?(@foreign_files)
+
+    found = server.status.tls_files if files.first_keys? && invocation
+    @foreign_files = (found if found && files.foreign?(found))
+  end
+
+  def server
+    @server ||= PuppetX::Galera::Server.new
+  end
+
   def reload
-    server = PuppetX::Galera::Server.new
     PuppetX::Galera::Reload.in_server(server, resource[:service]) { |status| reload_tls(server) if status.encrypts? }
   end
 

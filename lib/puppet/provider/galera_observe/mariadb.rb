@@ -46,6 +46,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
                'datadir' => datadir.path, 'error_log' => server.error_log, 'emergency' => emergency,
                **defaults.to_h { |name, default| ["own_#{name}", default.set_by_user?] },
                'stunnel' => !PuppetX::Galera::Command.which('stunnel').nil?, **duties(seen), **paths,
+               'restart_refusal' => restart_refusal(seen, paths['config_file']),
                'sizes' => sizes(seen, paths['config_file']), **PuppetX::Galera::SstMethod.observe(paths['config_file']),
                'restart_requested' => state.restart_requested?(seen['invocation']))
   end
@@ -117,6 +118,12 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
     return [] if resource[:peers].empty? || seen['cluster_status'] == 'Primary' || being_sent_data?
 
     PuppetX::Galera::PeerProbe.new(PuppetX::Plan::RunId.of(resource.catalog)).unreachable(resource[:peers])
+  end
+
+  def restart_refusal(seen, file)
+    return unless resource[:check_restart] && seen['sql'] == 'ok' && file && File.exist?(file)
+
+    PuppetX::Galera::ServerSettings.new(file, service: resource[:service], server: server, state: state).contradiction
   end
 
   def duties(seen)

@@ -95,7 +95,7 @@ module PuppetX
           return [] unless status.encrypts? && MemberCertificate.new(MemberCertificate::DIRECTORY, 'mysql').puppet_key?
 
           [["admits every machine with a Puppet certificate, and the account mysql can read the node's Puppet key",
-            "set 'own_keys => true' in galera::cluster (docs/replication.md#keys)"]]
+            "remove 'own_keys => false' from galera::cluster (docs/replication.md#keys)"]]
         end
 
         def engines

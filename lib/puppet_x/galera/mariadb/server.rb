@@ -40,9 +40,11 @@ module PuppetX
       # what note_start said last, here or on a member that this one has been with since. +with_data+: how many are in
       # the component but arbitrators, which have no address for clients. +version+: of MariaDB, such as '10.11.19'.
       # +weight+: its pc.weight. +cluster_weight+: that of its component. +runs_events+: whether its scheduler is on.
+      # +tls_files+: the paths of its `key`, `cert` and `ca` for replication, as far as it has them.
       Status = Struct.new(:sql, :cluster_status, :local_state, :cluster_size, :state_uuid, :seqno, :galera,
                           :replication, :cluster_name, :provider_version, :started_by, :with_data, :reason, :version,
-                          :weight, :cluster_weight, :read_only, :runs_events, :sst_method, keyword_init: true) do
+                          :weight, :cluster_weight, :read_only, :runs_events, :sst_method, :tls_files,
+                          keyword_init: true) do
         def denied?
           sql == 'denied'
         end
@@ -214,6 +216,7 @@ module PuppetX
                    seqno: seqno(values['wsrep_last_committed']),
                    galera: values['wsrep_provider_name'].to_s != '',
                    replication: replication(values['wsrep_provider_options'].to_s),
+                   tls_files: values['wsrep_provider_options'].to_s.scan(/\bsocket\.ssl_(key|cert|ca) = ([^;]+)/).to_h,
                    cluster_name: present(values['wsrep_cluster_name']),
                    provider_version: present(values['wsrep_provider_version']),
                    started_by: present(values['started_by']), version: values['version'].to_s[/\A\d+\.\d+\.\d+/],

@@ -2,7 +2,6 @@
 
 require 'json'
 require_relative '../system/durable'
-require_relative '../system/node_certificate'
 require_relative 'cluster_authority'
 
 module PuppetX
@@ -12,25 +11,26 @@ module PuppetX
       PUPPET = 'puppet'
       AUTHORITIES = %w[current next previous].freeze
 
-      # Without a file, the member uses Puppet's certificates.
-      def self.read(path)
+      # +first+: the FirstCertificate, for which the authority PUPPET stands. Without a file, the member uses that.
+      def self.read(path, first)
         stored = JSON.parse(File.read(path))
-        new(stored.fetch('keyring'), stored.fetch('made'))
+        new(stored.fetch('keyring'), first, stored.fetch('made'))
       rescue Errno::ENOENT
-        new(nil)
+        new(nil, first)
       rescue JSON::ParserError, KeyError
         # The parser's message would quote secrets.
         raise Puppet::Error, "#{path} is damaged: remove it, and the member gets the keys from its cluster", cause: nil
       end
 
-      def self.from_plan(fields)
-        new(fields.transform_values { |value| value.respond_to?(:unwrap) ? value.unwrap : value })
+      def self.from_plan(fields, first)
+        new(fields.transform_values { |value| value.respond_to?(:unwrap) ? value.unwrap : value }, first)
       end
 
       attr_reader :fields
 
-      def initialize(fields, made = nil)
+      def initialize(fields, first, made = nil)
         @fields = fields
+        @first = first
         @made = made
       end
 
@@ -53,11 +53,11 @@ module PuppetX
       end
 
       def ca_pem
-        authorities.map { |one| one == PUPPET ? File.read(NodeCertificate.authority_path) : made.fetch(one) }.join("\n")
+        authorities.map { |one| one == PUPPET ? @first.ca_pem : made.fetch(one) }.join("\n")
       end
 
       def member_pem
-        current == PUPPET ? NodeCertificate.key + File.read(NodeCertificate.path) : made.fetch('member')
+        current == PUPPET ? @first.member_pem : made.fetch('member')
       end
 
       # What a donor logs in with
@@ -96,7 +96,7 @@ module PuppetX
       def issue
         return {} if current == PUPPET
 
-        { 'member' => ClusterAuthority.new(current).issue(Puppet[:certname], elliptic: NodeCertificate.elliptic?) }
+        { 'member' => ClusterAuthority.new(current).issue(Puppet[:certname], elliptic: @first.elliptic?) }
       end
     end
   end

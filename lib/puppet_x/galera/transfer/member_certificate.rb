@@ -4,6 +4,7 @@ require 'fileutils'
 require 'json'
 require_relative '../system/durable'
 require_relative '../system/owned_file'
+require_relative 'first_certificate'
 require_relative 'keyring'
 require_relative 'reload'
 
@@ -13,11 +14,12 @@ module PuppetX
     #
     #   member.pem    key and certificate, in one file so that they are never of two kinds; only mariadbd may read it
     #   ca.pem        what the certificates of the others are verified with
-    #   keyring.json  the cluster's Keyring, from which both are made; without it, they are copies of Puppet's
+    #   keyring.json  the cluster's Keyring, from which both are made; without it, they are the FirstCertificate
+    #   adopted*.pem  that certificate, in a cluster that had TLS before it was adopted
     #   holders.json  the nodes that have this revision of the keyring
     #   rsync-*       the passwords of files/rsync-for-sst, which are made from it, too
     #   unread        exists while a running server may still use the previous ones
-    #   stale         the systemd invocation of a server that still trusts an authority which has left ca.pem
+    #   stale         the systemd invocation of a server that trusts another authority than those of ca.pem
     class MemberCertificate
       DIRECTORY = '/var/lib/galera-member/tls'
 
@@ -28,6 +30,7 @@ module PuppetX
         @group = group
         @keys = keys
         @reload = Reload.new(path('unread'))
+        @first = FirstCertificate.new(directory)
       end
 
       # As they should be, for nobody else, and in use?
@@ -47,7 +50,28 @@ module PuppetX
         keyring.write(path('keyring.json'))
         @stored = keyring
         wanted.each { |name, (content, mode)| content ? file(name, mode).write(content) : Durable.unlink(path(name)) }
+        @first.forget unless keyring.authorities.include?(Keyring::PUPPET)
         @reload.attempt(&reload)
+      end
+
+      # Whether a server with these `key`, `cert` and `ca` was started with the site's own certificate
+      def foreign?(files)
+        files.key?('key') && files['key'] != path('member.pem')
+      end
+
+      def adopted?(invocation)
+        @first.adopted? && state['stale_invocation'] == invocation
+      end
+
+      # The server reloads only the files that it was started with, so it has to restart before the keys can change.
+      def adopt(files, invocation, datadir)
+        FileUtils.mkdir_p(@directory, mode: 0o755)
+        @first.adopt(files, @user, datadir)
+        Durable.write(path('stale'), invocation)
+      end
+
+      def first_keys?
+        stored.authorities.first == Keyring::PUPPET
       end
 
       # An orchestrator that has lost its store sends fewer names, so none is ever removed.
@@ -64,7 +88,7 @@ module PuppetX
       end
 
       def puppet_key?
-        File.exist?(path('member.pem')) && stored.authorities.first == Keyring::PUPPET
+        File.exist?(path('member.pem')) && first_keys? && !@first.adopted?
       end
 
       private
@@ -80,7 +104,7 @@ module PuppetX
       end
 
       def stored
-        @stored ||= Keyring.read(path('keyring.json'))
+        @stored ||= Keyring.read(path('keyring.json'), @first)
       end
 
       def keyring
@@ -88,9 +112,9 @@ module PuppetX
       end
 
       def given
-        return Keyring.from_plan(@keys) if @keys.is_a?(Hash)
+        return Keyring.from_plan(@keys, @first) if @keys.is_a?(Hash)
 
-        Keyring.new(nil) if @keys == Keyring::PUPPET
+        Keyring.new(nil, @first) if @keys == Keyring::PUPPET
       end
 
       def drops_authority?

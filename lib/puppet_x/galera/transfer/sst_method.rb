@@ -13,6 +13,8 @@ module PuppetX
       }.freeze
       # The line with which galera::host blocks transfers that rsync cannot encrypt.
       BLOCKED = /^ssl-mode = STUNNEL_IS_MISSING$/.freeze
+      # The mode that it has chosen. A site's own `ssl-mode` is followed by no such line with the member's key.
+      SSL_MODE = /^ssl-mode = (DISABLED|STUNNEL_IS_MISSING|VERIFY_\w+(?=\r?\ntkey {5}=))/.freeze
       # The line with which it records the cluster's choice of a method.
       DEFAULT = /^# sst_default = mariabackup\r?$/.freeze
 
@@ -29,8 +31,8 @@ module PuppetX
 
       # Fields of galera_observe. +file+ is the option file of the plan.
       def observe(file)
-        chosen = file && File.file?(file) && File.binread(file).match?(DEFAULT)
-        { 'sst_default' => ('mariabackup' if chosen),
+        text = file && File.file?(file) ? File.read(file, encoding: 'UTF-8').scrub : ''
+        { 'sst_default' => ('mariabackup' if text.match?(DEFAULT)), 'sst_ssl_mode' => text[SSL_MODE, 1],
           'has_backup_programs' => [*PROGRAMS.fetch('mariabackup').keys, 'openssl'].all? { |one| installed?(one) } }
       end
 
@@ -38,7 +40,7 @@ module PuppetX
       def obstacle(file)
         return unless file && File.exist?(file) && File.binread(file).match?(BLOCKED)
 
-        'it could not join, because sst_tls is set and stunnel is not installed'
+        'it could not join, because state transfers are encrypted and stunnel is not installed'
       end
 
       def installed?(program)

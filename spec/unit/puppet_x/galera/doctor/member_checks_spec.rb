@@ -36,7 +36,7 @@ RSpec.describe PuppetX::Galera::Doctor::MemberChecks do
       advice = ->(mode) { result(replication: mode)['findings'].map { |one| one['next'] } }
       expect(advice['tls']).to eq([])
       File.write("#{directory}/member.pem", '')
-      expect([advice['tls'], advice['plain']]).to match([[/own_keys => true/], []])
+      expect([advice['tls'], advice['plain']]).to match([[/remove 'own_keys => false'/], []])
       File.write("#{directory}/keyring.json", JSON.generate(keyring: { current: 'own', previous: 'puppet' }, made: {}))
       expect(advice['tls']).to eq([])
     end
