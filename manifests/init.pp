@@ -50,7 +50,7 @@ class galera (
   $programs = [
     'default-datadir', 'guard-datadir', 'guard-events', 'start-mariadbd', 'fit-datadir', 'mark-datadir', 'find-mariadbd',
     'openssl-for-sst', 'order-donors', 'fit-memory', 'root-sql', 'guard-replica', 'record-version', 'before-debian-start',
-    'end-locks',
+    'end-locks', 'self-signed-tls',
     'run-recovery', 'run-backup', 'pace-transfers',
   ]
   $programs.each |$program| {

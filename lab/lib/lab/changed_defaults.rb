@@ -18,6 +18,7 @@ module Lab
       'expire_logs_days' => %w[binlog_expire_logs_seconds],
       'innodb_buffer_pool_size' => %w[innodb_adaptive_hash_index_cells innodb_buffer_pool_chunk_size
                                       innodb_buffer_pool_size_auto_min innodb_buffer_pool_size_max],
+      'ssl_cert' => %w[have_openssl have_ssl],
       'wsrep_sync_wait' => %w[wsrep_causal_reads],
       'wsrep_node_address' => %w[base_host ist.recv_addr],
       'socket.ssl' => %w[socket.ssl_cipher socket.ssl_compression socket.ssl_reload]

@@ -80,6 +80,8 @@ Puppet::Type.newtype(:galera_observe) do
     | `has_backup_programs` | whether the programs for that method are installed |
     | `restart_refusal` | with `check_restart`, why the option files would keep a running server from being restarted |
     | `stunnel` | whether the program `stunnel` is installed, which rsync needs for encryption |
+    | `self_signed` | `missing` if the self-signed certificate for clients has to be created; `unused` if a restart would give it to the server |
+    | `own_bind_address` | whether `config_file` has to leave `bind-address` to another option file |
     | `own_max_connect_errors` | whether an option file or an argument of the server sets a lower `max_connect_errors` than the module |
     | `own_sync_binlog` | whether an option file or an argument of the server sets `sync_binlog` to a value other than 1 |
     | `local_writes` | whether writes to tables that do not replicate are `allowed` or `refused`; `lapsed` if `SET GLOBAL` has undone that |

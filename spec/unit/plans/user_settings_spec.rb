@@ -5,6 +5,7 @@ require 'json'
 require 'open3'
 require 'tmpdir'
 require 'puppet_x/galera/transfer/sst_method'
+require 'puppet_x/galera/tuning/bind_address'
 
 # What galera::host makes of `override_options`, as the real engine computes it. What MariaDB reads of it is asked of
 # MariaDB's own program my_print_defaults (package mariadb-client-core).
@@ -21,6 +22,7 @@ RSpec.describe 'the settings of a user in the configuration file' do
       public Optional[String] $library_here = undef
       public Optional[Boolean] $stunnel = undef
       public Optional[Boolean] $own_sync_binlog = undef
+      public Optional[Boolean] $own_bind_address = undef
       public Optional[Boolean] $own_wsrep_sync_wait = undef
       public Hash[String, String] $sizes = {}
       public Boolean $sets_datadir = false
@@ -31,7 +33,7 @@ RSpec.describe 'the settings of a user in the configuration file' do
         $the_replication = $how
         $here = { config_file => $file_here, wsrep_provider => $library_here, stunnel => $stunnel, sizes => $sizes,
                   own_sync_binlog => $own_sync_binlog, own_wsrep_sync_wait => $own_wsrep_sync_wait,
-                  sets_datadir => $sets_datadir, datadir => '/data' }
+                  sets_datadir => $sets_datadir, datadir => '/data', own_bind_address => $own_bind_address }
         true -> ready
       }
 
@@ -152,6 +154,14 @@ RSpec.describe 'the settings of a user in the configuration file' do
     values = made.map { |one| read(one[:resource]['content'], 'galera').to_h['sync_binlog'] }
     expect(values).to eq(['1', nil, '0', '1'])
     expect(made.first[:restart]).not_to include('sync_binlog')
+  end
+
+  it "leaves the site's bind-address in force, without a restart" do
+    made = [plan({}), plan({}, own_bind_address: true)]
+    expect(made.map { |one| read(one[:resource]['content'], 'galera').to_h['bind-address'] }).to eq(['0.0.0.0', nil])
+    expect(made.map { |one| one[:resource]['content'].match?(PuppetX::Galera::Tuning::BindAddress::PLANS_LINE) })
+      .to eq([true, false])
+    expect(made.last[:restart]).to eq(made.first[:restart])
   end
 
   it 'lets reads wait for earlier commits unless the user sets something else, without a restart' do

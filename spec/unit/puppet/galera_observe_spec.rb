@@ -21,6 +21,43 @@ RSpec.describe 'The type galera_observe' do
     expect(found).to eq([true, false])
   end
 
+  context 'with an installed server' do
+    let(:pem) { File.join(state.path, 'tls/self-signed.pem') }
+
+    def self_signed
+      resource(:galera_observe).plan_data['self_signed']
+    end
+
+    before do
+      allow(Etc).to receive(:getpwnam).and_return(Etc.getpwuid)
+      allow(PuppetX::Galera::ServerProgram).to receive(:installed?).and_return(true)
+    end
+
+    it 'asks for the self-signed certificate until its resource has created it, and again if it is damaged' do
+      made = Puppet::Type.type(:galera_self_signed_certificate).new(name: 'clients')
+      allow(made.provider).to receive_messages(state: state, server: server)
+      expect { apply(made) }.to change { self_signed }.from('missing').to(nil)
+      expect { File.truncate(pem, 3000) }.to change { self_signed }.to('missing')
+    end
+
+    it "does not ask for it if root's CA would refuse it" do
+      server.client.admitted.options << '--ssl-ca=/ca.pem'
+      expect(self_signed).to be_nil
+    end
+
+    it "leaves the site's bind-address to a new member, and warns where the plan's line overrides it" do
+      file = File.join(directory, 'galera.cnf')
+      allow(server).to receive(:options).and_return(['--bind-address=192.0.2.1'])
+      expect(resource(:galera_observe, config_file: file).plan_data).to include('own_bind_address' => true)
+      File.write(file, "bind-address             = 0.0.0.0\n")
+      allow(server).to receive_messages(options: %w[--bind-address=192.0.2.1 --bind-address=0.0.0.0], status: synced)
+      allow(unit).to receive(:look).and_return(look('active', running: true))
+      allow(Puppet).to receive(:warning)
+      expect(resource(:galera_observe, config_file: file).plan_data).to include('own_bind_address' => false)
+      expect(Puppet).to have_received(:warning).with(/192.0.2.1: move that line into override_options/)
+    end
+  end
+
   it "reports needrestart's request until the server has been restarted" do
     FileUtils.mkdir_p(state.run_path)
     File.write("#{state.run_path}/restart-request", "first\n")

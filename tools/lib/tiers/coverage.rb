@@ -19,6 +19,7 @@ module Tiers
     # The programs that choose their spec files themselves
     FOLDERS = { 'tools/test-bolt' => 'spec/bolt', 'tools/test-comparison' => 'spec/comparison',
                 'tools/test-consistency' => 'spec/consistency',
+                'tools/test-connectors' => 'spec/connectors',
                 'tools/test-probe' => 'spec/probe', 'tools/test-proxy' => 'spec/proxy',
                 'tools/test-transfer' => 'spec/transfer', 'tools/test-standby' => 'native/tests/standby' }.freeze
     CONDITION = /\A(debian1[13]|puppet7|openvox\d+|ruby[\d.]+|current-rclone|dev|tsan|GALERA_SEEDS=.*)\z/.freeze

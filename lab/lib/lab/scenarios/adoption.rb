@@ -18,7 +18,7 @@ module Lab
   end
 end
 
-Lab::Scenario.define 'adoption', 'without TLS, a cluster made by hand is taken over without a restart; it recovers' do
+Lab::Scenario.define 'adoption', 'a cluster made by hand is taken over and stays without TLS; it recovers' do
   manual_runs
   fresh_cluster
   declare_cluster({ 'replication_tls' => false })
@@ -26,7 +26,7 @@ Lab::Scenario.define 'adoption', 'without TLS, a cluster made by hand is taken o
   cluster_by_hand
   @bootstraps = self.class.bootstraps(cluster.members)
   keep_ledger do |ledger|
-    expect_databases_untouched { expect_ok run_together }
+    expect_restarts_to_offer_tls { expect_ok run_together }
     cut(member(2))
     ledger.wait_for_rows(Lab::Scenario::ROWS)
     boot(member(2))

@@ -41,10 +41,25 @@ module Lab
       await_status(/\A\S+ healthy/, /db1\S+ cannot use .* not valid for proxy1/)
       expect verifies_with?(last_good), 'the last good certificate is gone'
     end
+
+    # For scenarios that expect no restart from an upgrade of the module
+    def decline_self_signed_certificate
+      self.class.spoilt = true
+      cluster.members.each { |machine| machine.write('/etc/mysql/conf.d/no-tls.cnf', "[mysqld]\nskip-ssl\n") }
+    end
+
+    # The block upgrades the module, or adopts the cluster.
+    def expect_restarts_to_offer_tls
+      yield
+      run_until_settled
+      expect_everywhere 'SELECT @@have_ssl', /\AYES\z/
+      expect_whole
+    end
   end
 
   Scenario.define 'client-tls', "clients verify the proxy's name; a renewal needs no restart; a wrong one is refused" do
     behind_proxies do
+      expect_everywhere 'SELECT @@have_ssl', /\AYES\z/
       first = give_site_certificate('proxy1.lab.test')
       change(Scenario::PROXIED.merge('member_parameters' => { 'client_tls' => SiteCertificate::PARAMETER }))
       keep_ledger { run_until_settled }

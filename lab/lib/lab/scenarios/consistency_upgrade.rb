@@ -37,6 +37,7 @@ module Lab
 
     # db3 restarts while only the others have the new release, and again with it.
     def upgrade_with_rejoining_member
+      decline_self_signed_certificate
       server.install_module(Release.find)
       expect_ok [orchestrator_run, *run_on([member(1), member(2)])]
       expect gate_sql(member(2), 'SELECT @@global.wsrep_sync_wait') == '1', 'reads on db2 do not wait'

@@ -212,6 +212,7 @@ Lab::Scenario.define 'how-to-adopt', 'a cluster made by hand is taken over as do
   cluster_by_hand('shop')
   install_module
   keep_ledger { follow(how_to, Lab::Scenario::ADOPTION) }
+  expect_everywhere 'SELECT @@have_ssl', /\AYES\z/
 ensure
   back_to_usual
 end

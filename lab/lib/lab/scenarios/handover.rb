@@ -113,6 +113,7 @@ module Lab
     end
 
     def upgrade_under_load(order)
+      decline_self_signed_certificate
       server.install_module(Release.find)
       order.each do |machines|
         expect_databases_untouched { expect_ok run_on(machines) }

@@ -65,7 +65,7 @@ module Lab
     expect_all_rows(ledger)
   end
 
-  Scenario.define 'archiving-from-0.8.0', 'a cluster that archives gets this release: no restart, no gap in the logs' do
+  Scenario.define 'archiving-from-0.8.0', 'a cluster that archives gets this release: no gap in the logs' do
     server.stop_orchestrator
     server.install_module(EarlierRelease.find(Releases.commit('0.8.0')))
     empty_repository
@@ -78,7 +78,7 @@ module Lab
       planned('backup')
       rows.wait_for_rows(5)
       server.install_module(Release.find)
-      expect_databases_untouched { expect_ok [orchestrator_run, *run_together, *run_together] }
+      expect_restarts_to_offer_tls { expect_ok [orchestrator_run, *run_together] }
       expect_everywhere 'SELECT @@log_bin_trust_function_creators', /\A1\z/
       rows.wait_for_rows(5)
     end

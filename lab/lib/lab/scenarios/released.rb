@@ -69,6 +69,7 @@ Lab::Scenario.define 'released-upgrade', 'a cluster of 0.1.0 jumps to this relea
   self.class.spoilt = true
   expect_ok run_together
   expect_whole
+  decline_self_signed_certificate
 
   keep_ledger do |ledger|
     expect_databases_untouched { upgrade_halfway }
@@ -102,7 +103,7 @@ Lab::Scenario.define "manifest-of-#{Releases.last}",
 
   server.install_module(Lab::Release.find)
   keep_ledger do
-    expect_databases_untouched { expect_ok [orchestrator_run, *run_together] }
+    expect_restarts_to_offer_tls { expect_ok [orchestrator_run, *run_together] }
     expect_quiet_runs
   end
   after = cluster_settings

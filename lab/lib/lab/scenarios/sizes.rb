@@ -75,6 +75,7 @@ module Lab
     member(3).write(own, "[mysqld]\nwsrep_slave_threads = 3\n")
     expect_ok [orchestrator_run, *run_together]
     expect_everywhere 'SELECT @@wsrep_slave_threads', /\A[2-8]\z/
+    decline_self_signed_certificate
 
     keep_ledger do |ledger|
       expect_databases_untouched { upgrade_halfway }

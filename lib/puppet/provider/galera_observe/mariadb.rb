@@ -14,10 +14,12 @@ require_relative '../../../puppet_x/galera/member/next_datadir'
 require_relative '../../../puppet_x/galera/member/peer_probe'
 require_relative '../../../puppet_x/galera/member/places'
 require_relative '../../../puppet_x/galera/member/protocol_refusal'
+require_relative '../../../puppet_x/galera/member/self_signed_certificate'
 require_relative '../../../puppet_x/galera/system/reach'
 require_relative '../../../puppet_x/galera/restore/swap'
 require_relative '../../../puppet_x/galera/transfer/sst_method'
 require_relative '../../../puppet_x/galera/tuning/appliers'
+require_relative '../../../puppet_x/galera/tuning/bind_address'
 require_relative '../../../puppet_x/galera/tuning/capacity'
 require_relative '../../../puppet_x/galera/tuning/chosen_sizes'
 require_relative '../../../puppet_x/galera/tuning/durable_writes'
@@ -42,9 +44,9 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
     ended ||= end_of_server(seen)
     seen.merge('run' => PuppetX::Plan::RunId.of(resource.catalog), 'ended' => ended, 'protocol_refused' => refused,
                'nobody_reached' => PuppetX::Galera::StartWatch.nobody_reached?(ended),
-               'unreachable' => unreachable(seen), **connections,
+               'unreachable' => unreachable(seen), **connections, 'self_signed' => self_signed(seen),
                'datadir' => datadir.path, 'error_log' => server.error_log, 'emergency' => emergency,
-               **defaults.to_h { |name, default| ["own_#{name}", default.set_by_user?] },
+               **own_settings(seen, paths['config_file']),
                'stunnel' => !PuppetX::Galera::Command.which('stunnel').nil?, **duties(seen), **paths,
                'restart_refusal' => restart_refusal(seen, paths['config_file']),
                'sizes' => sizes(seen, paths['config_file']), **PuppetX::Galera::SstMethod.observe(paths['config_file']),
@@ -150,6 +152,36 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
   rescue Puppet::Error => e
     Puppet.warning("#{resource.ref}: cannot read wsrep_mode of the running server: #{e.message}")
     'refused' # it asks the server only then
+  end
+
+  def own_settings(seen, config_file)
+    defaults.to_h { |name, default| ["own_#{name}", default.set_by_user?] }
+            .merge('own_bind_address' => own_bind_address?(seen, config_file))
+  end
+
+  def self_signed(seen)
+    return if !seen['installed'] || PuppetX::Galera::SelfSignedCertificate.locks_out?(server.client.admitted)
+
+    certificate = PuppetX::Galera::SelfSignedCertificate.new(state.path, server.command)
+    return 'missing' unless certificate.exist?
+
+    'unused' if seen['local_state'] == 'Synced' && certificate.needs_restart?
+  end
+
+  def own_bind_address?(seen, config_file)
+    return false unless config_file
+
+    address = PuppetX::Galera::Tuning::BindAddress.new(server, config_file)
+    return true if address.stays?(answers: seen['cluster_status'] == 'Primary')
+
+    if address.overridden && seen['cluster_status'] == 'Primary'
+      Puppet.warning("#{unit.name} listens on all addresses, although an option file has bind-address = " \
+                     "#{address.overridden}: move that line into override_options to use it, or remove it")
+    end
+    false
+  rescue Puppet::Error => e
+    Puppet.warning("#{resource.ref}: cannot read bind_address of the running server: #{e.message}")
+    false
   end
 
   def defaults

@@ -15,7 +15,9 @@ module PuppetX
         # These need a restart, or depend on others.
         COMPARED = %w[autocommit character_set_server collation_server require_secure_transport
                       skip_name_resolve].freeze
-        QUERY = "SHOW GLOBAL VARIABLES WHERE Variable_name IN ('#{[*INHERITED, *COMPARED, 'ssl_cert'].join("', '")}')"
+        # A member's self-signed certificate is none that the site could give to a replica.
+        QUERY = "SHOW GLOBAL VARIABLES WHERE Variable_name IN ('#{[*INHERITED, *COMPARED].join("', '")}') " \
+                "OR (Variable_name = 'ssl_cert' AND Value NOT LIKE '/var/lib/galera-member/tls/self-signed.pem')"
       end
     end
   end
