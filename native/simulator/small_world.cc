@@ -67,7 +67,9 @@ engine::Setup SmallWorld::setup_of_cluster(std::uint8_t memory_lost_at, bool ado
   setup.plan = "galera::cluster";
   setup.identity = {std::string(kOrchestrator), "Galera::Cluster[cluster_1]"};
   setup.title = "cluster_1";
-  setup.parameters = HashBuilder().set("cluster_size", Value::integer(bounds_.members)).set("adopt", Value::boolean(adopted)).build();
+  // The fake servers report no keys, so the cluster would ask for them for ever.
+  setup.parameters = HashBuilder().set("cluster_size", Value::integer(bounds_.members)).set("adopt", Value::boolean(adopted))
+                         .set("own_keys", Value::boolean(false)).build();
   if (memory_lost_at > 0) setup.server_facts = HashBuilder().set("memory_lost_at", Value::integer(memory_lost_at)).build();
   return setup;
 }

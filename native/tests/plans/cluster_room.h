@@ -24,10 +24,11 @@ inline std::string look(const std::string& status, bool running, const std::stri
 }
 
 // Members and the cluster in one room; messages are delivered at once, batches are kept for the test to answer.
+// The fake machines report no keys, so the cluster is not to have its own.
 class ClusterRoom : public testing::Test {
  protected:
   explicit ClusterRoom(std::string_view server_facts = "{}", const Bundle& plans = shipped_bundle("galera::cluster"),
-                       const std::string& parameters = R"({"cluster_size": 3})",
+                       const std::string& parameters = R"({"cluster_size": 3, "own_keys": false})",
                        std::vector<std::string> fields = {})
       : report_fields(std::move(fields)), cluster(plans, "Galera::Cluster[c]", parameters, "puppet", server_facts) {
     static_cast<void>(exchange(cluster.start(), "puppet"));

@@ -309,7 +309,7 @@ TEST_F(Replication, ANewClusterTalksByTlsWithTheNodesCertificates) {
   EXPECT_TRUE(emitted("db1", "Galera_certificate"));
   EXPECT_THAT(configuration("db1"), HasSubstr("\nwsrep_provider_options   = \"socket.ssl=yes;"));
   EXPECT_THAT(configuration("db1"), HasSubstr("socket.ssl_ca=/var/lib/galera-member/tls/ca.pem"));
-  EXPECT_THAT(configuration("db1"), Not(HasSubstr("[sst]")));   // rsync is not encrypted by itself
+  EXPECT_THAT(configuration("db1"), HasSubstr("[sst]\nssl-mode = VERIFY_CA\n"));
   EXPECT_THAT(cluster.letters(), IsEmpty());
 }
 

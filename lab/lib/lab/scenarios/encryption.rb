@@ -100,14 +100,18 @@ module Lab
     fresh_cluster(Scenario::WITH_PROXY)
     self.class.spoilt = true
     cluster_by_hand
-    expect_ok run_on([member(1)])
-    note await_status(/\A\S+ degraded/, /replication is in clear text until the restart of db1/)
-    expect_ok run_on([member(2), member(3)])
+    declare_window(Time.now + 21_600, Scenario::WITH_PROXY)
+    expect_databases_untouched do
+      expect_ok [orchestrator_run, *run_together]
+      note await_status(/\A\S+ degraded/, /replication is in clear text until the restart of db1.*\n.*in the window/,
+                        /old keys are accepted until/)
+    end
     with_one_proxy do
       await_writer
       writing_through_proxy do |await_rows|
+        declare_cluster({}, Scenario::WITH_PROXY)
         Shell.wait_until('the first restart', seconds: Scenario::PLANNED_SECONDS, every: 0.5) do
-          options_of_provider.values.any? { |options| options['ssl'] }
+          options_of_provider.values.any? { |options| options['dynamic'] }
         end
         await_rows.call
         note "the members replicate as #{options_of_provider}"
