@@ -147,14 +147,10 @@ define galera::host (
   $is_confined     = $facts.dig('os', 'selinux', 'enforced') == true
   $backup_packages = $sst_packages.lest || { if $is_confined { ['mariadb-backup', 'socat', 'openssl'] } }
   $stunnel         = if $facts['os']['family'] == 'Debian' { 'stunnel4' } else { 'stunnel' }
-  $bans_stunnel    = defined(Package[$stunnel]) and Package[$stunnel]['ensure'] in ['absent', 'purged']
 
-  # The newest mariadb-backup would upgrade a pinned server, and the site may not want a package at all.
-  $declared  = (['mariadb-server', 'mariadb-server-galera'] + $backup_packages.lest || { [] }).filter |$one| { defined(Package[$one]) }
-  $is_banned = $declared.any |$one| { Package[$one]['ensure'] in ['absent', 'purged'] and $one in $backup_packages }
-  $is_pinned = $package_ensure =~ Pattern[/\d/] or $facts['galera_server_held'] == true or $declared.any |$one| {
-    $one =~ /\Amariadb-server/ and (Package[$one]['ensure'] =~ Pattern[/\d/] or Package[$one]['mark'] == 'hold')
-  }
+  # The newest mariadb-backup would upgrade a pinned server.
+  galera::respect_packages("Galera::Host[${title}]")
+  $is_pinned = $package_ensure =~ Pattern[/\d/] or $facts['galera_server_held'] == true
   $is_given  = $wsrep_sst_method or $options.any |$_, $settings| { /sst.method\z/ in $settings }
 
   # The public variables of the plan galera::host. What is not given is left to the plan's own defaults.
@@ -172,8 +168,8 @@ define galera::host (
     'datadir'                => $datadir,
     'config_file'            => $config_file.lest || { $galera::config_file },
     'wsrep_sst_method'       => $wsrep_sst_method,
-    'sst_packages'           => if $backup_packages and !$is_given { if $is_pinned or $is_banned { [] } else { $backup_packages } },
-    'stunnel_package'        => unless $is_confined or $bans_stunnel { $stunnel },
+    'sst_packages'           => if $backup_packages and !$is_given { if $is_pinned { [] } else { $backup_packages } },
+    'stunnel_package'        => unless $is_confined { $stunnel },
     'wsrep_provider'         => $wsrep_provider.lest || { $galera::wsrep_provider },
     'wsrep_provider_options' => $wsrep_provider_options,
     'sst_tls'                => $sst_tls,

@@ -80,6 +80,8 @@ RSpec.describe 'galera::member' do
     'with its own packages' => [{ packages: %w[mariadb-server-10.11] }, []],
     'with a pinned version' => [{ package_ensure: '1:10.11.6-0' }, []],
     "with the site's pinned package" => [{}, [], "package { 'db': name => 'mariadb-server', ensure => '1:10.11.6-0' }"],
+    'with a pin inside a define' => [{}, [], "define inner { package { 'mariadb-server-core': ensure => '10.11.6' } }
+                                              define outer { inner { 'a': } } outer { 'a': }"],
     'with a held server' => [{}, [], "package { 'mariadb-server': mark => hold }"],
     'with a server that was held by hand' => [{}, [], nil, { galera_server_held: true }],
     'where socat is not wanted' => [{}, [], "package { 'socat': ensure => absent }"],
@@ -96,6 +98,18 @@ RSpec.describe 'galera::member' do
       it "has the sst_packages #{packages.inspect}" do
         params.merge!(given)
         expect(catalogue.resource('Plan_process', 'Galera::Host[member]')[:parameters]['sst_packages']).to eq(packages)
+      end
+    end
+  end
+
+  { 'by default' => [nil, {}, 'stunnel4'], 'with SELinux' => [nil, { 'selinux' => { 'enforced' => true } }, nil],
+    'where it is not wanted' => ["package { 'stunnel4': ensure => purged }", {}, nil] }.each do |what, (site, os, name)|
+    context "with rsync #{what}" do
+      let(:post_condition) { site }
+      let(:facts) { { os: { 'family' => 'Debian', **os } } }
+
+      it "installs #{name || 'no stunnel'}" do
+        expect(catalogue.resource('Plan_process', 'Galera::Host[member]')[:parameters]['stunnel_package']).to eq(name)
       end
     end
   end

@@ -36,7 +36,7 @@ RSpec.describe "a running cluster's way to encryption in the real daemon, with f
     before { report(all, replication: 'plain') }
 
     it 'takes two rounds of restarts, and is degraded until the end' do
-      expect([step, problems]).to match([['both', [1, 2, 3]], [/replication is in clear text until the restart of db1/]])
+      expect([step, problems]).to match([['both', [1, 2, 3]], [/is in clear text until the restart of db1/]])
       report([1, 2], replication: 'both')
       expect([step, runs]).to match([['both', [3]], [nil, nil, /restart for the encryption/]])
       report(3, replication: 'both')

@@ -58,6 +58,23 @@ tests:
       expect:
         galera::host[db1]: $server.written =~ /ssl-mode = VERIFY_CA/
 
+  a member installs stunnel once in a run, and sends clear text until the others have it, too:
+    - *formed
+    - run: db1
+      set: { stunnel_package: stunnel4 }
+      resources: { File: changed, Galera_observe: { data: { <<: *running, stunnel: false } } }
+      expect:
+        galera::host[db1]: '"${resources_to_sync}" =~ /Package\[.stunnel4/'
+    - resources: { File: changed, Package: failed, Galera_observe: { data: { <<: *running, stunnel: false } } }
+      expect:
+        galera::host[db1]: $resources_to_sync.empty and $seen.sst_tls == 'lacking' and $server.written =~ /= DISABLED/
+    - run: db1
+      resources:
+        File: changed
+        Galera_observe: { data: { <<: *running, stunnel: true, sst_ssl_mode: DISABLED } }
+      expect:
+        galera::host[db1]: $seen.sst_tls == 'ready' and $server.written =~ /= DISABLED/
+
   a dynamic setting is applied and written without a turn:
     - *formed
     - run: db1

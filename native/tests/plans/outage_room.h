@@ -19,8 +19,9 @@ inline std::string data(const std::string& uuid, int seqno) {
 // Three that were Synced at position 100, until power went everywhere.
 class Outage : public ClusterRoom {
  protected:
-  explicit Outage(const Bundle& plans = shipped_bundle("galera::cluster"), std::vector<std::string> fields = {})
-      : ClusterRoom("{}", plans, R"({"cluster_size": 3})", std::move(fields)) {
+  explicit Outage(const Bundle& plans = shipped_bundle("galera::cluster"), std::vector<std::string> fields = {},
+                  const std::string& parameters = R"({"cluster_size": 3, "own_keys": false})")
+      : ClusterRoom("{}", plans, parameters, std::move(fields)) {
     for (const char* name : {"db1", "db2", "db3"}) {
       add(name);
       databases[name].more = "";

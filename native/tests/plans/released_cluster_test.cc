@@ -94,7 +94,7 @@ TEST_P(ReleasedFormation, S1_OneMemberStartsTheCluster) {
 
 class ReleasedOutage : public Replaced<Outage> {
  protected:
-  ReleasedOutage() : Replaced(released_plans(), kReleasedReport) {}
+  ReleasedOutage() : Replaced(released_plans(), kReleasedReport, R"({"cluster_size": 3})") {}
 
   void comes_back(const std::string& name, int seqno) {
     databases[name] = {false, true, data(kOne, seqno) + R"(, "held": false)"};

@@ -63,6 +63,36 @@ RSpec.describe 'The types of certificates' do
       expect([accepts?(3, 0), accepts?(6, 3)]).to eq([false, false])
     end
 
+    context "with a server that runs with the site's own certificate" do
+      let(:files) do
+        { 'key' => 'site/private_keys/site.pem', 'cert' => 'site/certs/site.pem', 'ca' => 'site/certs/ca.pem' }
+      end
+      let(:status) { PuppetX::Galera::Server::Status.new(sql: 'ok', tls_files: files) }
+
+      before do
+        Certificates.write(path('site'), 'site')
+        allow(server).to receive(:datadir).and_return(directory)
+      end
+
+      it 'keeps that until the cluster has its own keys, and asks for a restart first' do
+        expect(install(nil)).to include('loaded' => false, 'stale_invocation' => 'first', 'failed' => false)
+        expect(install(nil)).to include('loaded' => false, 'changed' => false)
+        expect(File.read(path('tls/member.pem'))).to include(File.read(path('site/certs/site.pem')))
+
+        files['key'] = path('tls/member.pem')
+        expect(install(steps[0])).to include('loaded' => true)
+        expect(File.read(path('tls/ca.pem'))).to include(File.read(path('site/certs/ca.pem')))
+        steps[1..2].each { |keys| install(keys) }
+        expect(Dir.glob(path('tls/adopted*'))).to eq([])
+      end
+
+      it "copies no file that the server's account cannot read" do
+        File.chmod(0o700, directory)
+        result = apply(:galera_certificate, directory: path('tls'), user: 'nobody')
+        expect([result.values_at('failed', 'loaded'), Dir.glob(path('tls/*'))]).to eq([[true, false], []])
+      end
+    end
+
     it 'remembers on disk who has its revision of the keys' do
       sent = ->(step, holders) { apply(:galera_certificate, directory: path('tls'), keys: step, holders: holders) }
       sent.call(steps[2], %w[db1 db3])

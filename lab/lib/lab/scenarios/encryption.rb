@@ -86,7 +86,7 @@ module Lab
     end
   end
 
-  Scenario.define 'encrypted-from-the-start', "the seed's manifest installs stunnel, and no row is ever in clear text" do
+  Scenario.define 'encrypted-from-the-start', "the seed's manifest installs stunnel, and sends no row in clear text" do
     fresh_cluster(Scenario::WHOLE)
     self.class.spoilt = true
     wire = Wire.new('cheese') # a row of the snapshot

@@ -80,7 +80,8 @@ Lab::Scenario.define 'released-upgrade', 'a cluster of 0.1.0 jumps to this relea
     ledger.wait_for_rows(5)
 
     change(Lab::Scenario::WATCHED)
-    expect_databases_untouched { expect_ok run_together }
+    run_until_settled(rounds: 10) # the cluster moves to its own keys
+    expect keyring(member(1))['current'] != 'puppet', "the cluster still has Puppet's keys"
     expect_planned_work_again
   end
 ensure

@@ -47,7 +47,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
                'unreachable' => unreachable(seen), **connections, 'self_signed' => self_signed(seen),
                'datadir' => datadir.path, 'error_log' => server.error_log, 'emergency' => emergency,
                **own_settings(seen, paths['config_file']),
-               'stunnel' => !PuppetX::Galera::Command.which('stunnel').nil?, **duties(seen), **paths,
+               **duties(seen), **paths,
                'restart_refusal' => restart_refusal(seen, paths['config_file']),
                'sizes' => sizes(seen, paths['config_file']), **PuppetX::Galera::SstMethod.observe(paths['config_file']),
                'restart_requested' => state.restart_requested?(seen['invocation']))

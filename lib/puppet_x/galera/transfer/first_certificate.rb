@@ -33,7 +33,7 @@ module PuppetX
         adopted? ? OpenSSL::PKey.read(member_pem).is_a?(OpenSSL::PKey::EC) : NodeCertificate.elliptic?
       end
 
-      # +files+: the paths of `key`, `cert` and `ca` that the server has. Without the last, Galera trusts the certificate.
+      # +files+: the server's paths of `key`, `cert` and `ca`. Without the last, Galera trusts the certificate.
       def adopt(files, user, directory)
         key, chain, authority = [files.fetch('key'), files.fetch('cert'), files.fetch('ca') { files.fetch('cert') }]
                                 .map { |path| read_as(user, File.expand_path(path, directory)) }

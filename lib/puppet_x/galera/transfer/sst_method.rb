@@ -33,6 +33,7 @@ module PuppetX
       def observe(file)
         text = file && File.file?(file) ? File.read(file, encoding: 'UTF-8').scrub : ''
         { 'sst_default' => ('mariabackup' if text.match?(DEFAULT)), 'sst_ssl_mode' => text[SSL_MODE, 1],
+          'stunnel' => !Command.which('stunnel').nil?,
           'has_backup_programs' => [*PROGRAMS.fetch('mariabackup').keys, 'openssl'].all? { |one| installed?(one) } }
       end
 
