@@ -93,11 +93,8 @@ RSpec.describe "a cluster's keys in the real daemon, with fake members" do
 
     it 'differs between two equal stores, and needs only one member' do
       secrets = %w[one other].map do |entropy|
-        members = StagedCluster.new(@daemon, own_keys: nil).then do |twin|
-          [1, 2, 3].map do |number|
-            twin.member(number)
-          end
-        end
+        twin = StagedCluster.new(@daemon, own_keys: nil)
+        members = [1, 2, 3].map { |number| twin.member(number) }
         members.each { |member| member.report_keys(own, entropy: secret['in the copy']) }
         request = declare(members.first, key_version: 2)
         members.first.report_keys(own, entropy: secret[entropy], entropy_request: request)
