@@ -137,6 +137,26 @@ module Lab
     expect_encrypted
   end
 
+  Scenario.define 'encrypted-with-arbitrator', 'two members and garbd get TLS by themselves, and keep their quorum' do
+    fresh_cluster
+    self.class.spoilt = true
+    data = [member(1), member(2)]
+    declare = lambda do |parameters|
+      declare_cluster(parameters)
+      server.environment.write_node(member(3).certname, 'arbitrator' => true)
+    end
+    declare.call({ 'replication_tls' => false })
+    2.times { expect_ok run_together }
+    keep_ledger(data) do
+      declare.call({})
+      await_status(/\A\S+ degraded/)
+      await_status(*Scenario::ENCRYPTED)
+    end
+    expect_component(3, *data)
+    expect options_of_provider.values.first(2) == [{ 'ssl' => true }] * 2, "they talk as #{options_of_provider}"
+    expect self.class.bootstraps(data) == 1, 'the cluster has lost its quorum'
+  end
+
   Scenario.define 'encrypted-from-0.8.0', 'rsync begins to encrypt once all have stunnel, in spite of a power cut' do
     self.class.spoilt = true
     server.stop_orchestrator

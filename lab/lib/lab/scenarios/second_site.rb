@@ -94,6 +94,15 @@ module Lab
       end
     end
 
+    # A fake replica: the member writes the record of a promotion.
+    def fake_promotion(machine)
+      library = machine.run(*machine.puppet, 'config', 'print', 'libdir').strip
+      machine.run('ruby', '-I', library, '-rpuppet', '-rpuppet_x/galera/backup/archiver', '-e', <<~RUBY)
+        include PuppetX::Galera::Backup
+        Sites::Records.new(Repository.new(Config.load('#{BACKUP}'))).add('promoted', 'fa4e')
+      RUBY
+    end
+
     def expect_fenced(machines)
       Shell.wait_until('a start to be refused', seconds: SITE_SECONDS, every: 2) do
         machines.any? { |machine| server_journal(machine).include?('this site refuses writes') }
@@ -216,4 +225,25 @@ Lab::Scenario.define 'site-move-undone', 'a start by the override; a demotion is
     continue_on(workload, first)
     await_replica(member(4))
   end
+end
+
+Lab::Scenario.define 'promotion-stops-site', 'without `fenced`, all stop and stay down, also one without the share' do
+  cluster_with_backups({ 'binlogs' => true, 'replicas' => true })
+  self.class.spoilt = true
+  scheduled_backup
+  await_fences(cluster.members)
+  blind = member(1)
+  Lab::BrokenShare.unmounted([blind]) do
+    fake_promotion(member(2))
+    await_status(/the replica db2\S* was promoted/)
+    cut(*cluster.members)
+    boot(*cluster.members)
+    expect_fenced([member(2), member(3)])
+    run_together
+    expect cluster.members.none? { |machine| Lab::Status.query(machine, 'SELECT 1') }, 'the old site has started'
+  end
+  member(2).run(*member(2).puppet, 'galera', 'promote', '--undo', '--force', '--yes')
+  await_status(/was stopped by the promotion of db2/)
+  planned('start')
+  wait_until_restored
 end
