@@ -45,6 +45,12 @@ RSpec.describe "a running cluster's way to encryption in the real daemon, with f
       expect([step, problems, runs]).to eq([['tls', []], [], [nil] * 3])
     end
 
+    it "asks for a new report if the last one came during the arbitrator's restart, and so holds up the turns" do
+      report(1, replication: 'plain', cluster_size: 2)
+      cluster.member(1).want_turn
+      expect(runs.first).to match(/all members are together again/)
+    end
+
     it 'keeps both modes while a server is no member' do
       report(all, replication: 'both', cluster_size: 4)
       expect([step, cluster.entries]).to match([['both', []], include(include('next' => /a server that is no member/))])
