@@ -115,6 +115,11 @@ RSpec.describe "a running cluster's way to encryption in the real daemon, with f
       expect { report(1, sst_tls: 'on') }.to change { outlook['welcome'].keys }.from([]).to([cluster.name(3)])
     end
 
+    it 'need a new report from a member that was upgraded before its orchestrator' do
+      cluster.member(1).publish(stunnel_package: 'stunnel4')
+      expect { report(1, sst_tls: 'ready') }.to change { runs.first }.from(/whether it can encrypt/).to(nil)
+    end
+
     it 'do not change during a turn' do
       cluster.member(1).want_turn
       cluster.member(1).decisions
