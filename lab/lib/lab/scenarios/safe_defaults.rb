@@ -70,7 +70,8 @@ Lab::Scenario.define 'transfer-without-stunnel', 'rsync is to encrypt and stunne
   member(3).run('rm', '/var/lib/mysql/grastate.dat')
   expect !member(3).try('systemctl', 'start', Lab::Settings::MARIADB_UNIT).ok?, 'db3 has joined'
   member(3).run('systemctl', 'stop', Lab::Settings::MARIADB_UNIT)
-  expect run_agent(member(3)).output.match?(/was not started: .*stunnel/), 'the agent of db3 tried to start it'
+  said = run_agent(member(3)).output
+  expect said.include?('rsync needs stunnel') && !said.include?('Galera_member['), 'the agent of db3 tried to start it'
 
   note 'with sst_tls => false it joins'
   change('member_parameters' => { 'sst_tls' => false })
