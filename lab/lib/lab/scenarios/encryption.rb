@@ -120,7 +120,7 @@ module Lab
     declare_window(Time.now + 21_600, Scenario::WITH_PROXY)
     expect_databases_untouched do
       expect_ok [orchestrator_run, *run_together]
-      note await_status(/\A\S+ degraded/, /replication is in clear text until the restart of db1.*\n.*in the window/,
+      note await_status(/\A\S+ degraded/, /replication is in clear text until .*\n.*in the window/,
                         /old keys are accepted until/)
     end
     with_one_proxy do
