@@ -146,7 +146,7 @@ define galera::host (
   # SELinux does not let the server run stunnel, so only mariabackup can encrypt there.
   $is_confined     = $facts.dig('os', 'selinux', 'enforced') == true
   $backup_packages = $sst_packages.lest || { if $is_confined { ['mariadb-backup', 'socat', 'openssl'] } }
-  $stunnel         = if $facts['os']['family'] == 'Debian' { 'stunnel4' } else { 'stunnel' }
+  $stunnel         = if $facts.dig('os', 'family') == 'Debian' { 'stunnel4' } else { 'stunnel' }
 
   # The newest mariadb-backup would upgrade a pinned server.
   galera::respect_packages("Galera::Host[${title}]")

@@ -36,7 +36,8 @@ RSpec.describe 'the defines of a member' do
       expect(made[:bundle]['files'].map { |file| file['path'] }).to eq(['galera/plans/host.plan'])
       expect(made[:parameters]).to eq('cluster' => 'c', 'host' => 'member.example.com', 'address' => '192.0.2.1',
                                       'desired_role' => 'any', 'service_name' => 'mariadb',
-                                      'config_file' => '/my.cnf', 'wsrep_provider' => '/g.so')
+                                      'config_file' => '/my.cnf', 'wsrep_provider' => '/g.so',
+                                      'stunnel_package' => 'stunnel')
       expect(made[:cluster]).to eq('c')
       expect(made[:admission]).to be_nil # the spec's compiler has no key
       expect(made[:wait]).to eq(120)
@@ -69,6 +70,7 @@ RSpec.describe 'the defines of a member' do
                                       'service_name' => 'other', 'datadir' => '/data',
                                       'config_file' => '/etc/galera.cnf', 'wsrep_provider' => '/g.so',
                                       'wsrep_sst_method' => 'rsync',
+                                      'stunnel_package' => 'stunnel',
                                       'sst_tls' => true, 'wsrep_provider_options' => 'gcache.size=1G',
                                       'override_options' => { 'mysqld' => { 'max_connections' => 500 } },
                                       'package_ensure' => 'latest', 'package_name' => 'mariadb-server-10.11')

@@ -3,7 +3,7 @@
 # Keeps a member's plan from installing packages against the site's catalog: the newest mariadb-backup would upgrade a
 # pinned server, and the site may not want a package at all.
 #
-# It decides when the catalog is complete, because a defined type that pins the server may be evaluated after the member.
+# It decides when the catalog is complete, because a define that pins the server may be evaluated after the member.
 #
 # @api private
 Puppet::Functions.create_function(:'galera::respect_packages', Puppet::Functions::InternalFunction) do
@@ -24,11 +24,15 @@ Puppet::Functions.create_function(:'galera::respect_packages', Puppet::Functions
 
   def correct(process, resources)
     packages = resources.select { |one| one.type == 'Package' && !one.virtual? }
-    unwanted = packages.select { |one| %w[absent purged].include?(one[:ensure]) }.map { |one| name_of(one) }
+    unwanted = unwanted_names(packages)
     given = process[:parameters].reject { |name, value| name == 'stunnel_package' && unwanted.include?(value) }
     backup = given['sst_packages']
     given['sst_packages'] = [] if backup && ((backup & unwanted).any? || packages.any? { |one| pins_server?(one) })
     process.parameters[:parameters].value = given
+  end
+
+  def unwanted_names(packages)
+    packages.select { |one| %w[absent purged].include?(one[:ensure]) }.map { |one| name_of(one) }
   end
 
   def pins_server?(package)

@@ -35,8 +35,9 @@ module PuppetX
 
       # +files+: the server's paths of `key`, `cert` and `ca`. Without the last, Galera trusts the certificate.
       def adopt(files, user, directory)
-        key, chain, authority = [files.fetch('key'), files.fetch('cert'), files.fetch('ca') { files.fetch('cert') }]
-                                .map { |path| read_as(user, File.expand_path(path, directory)) }
+        key = read_as(user, directory, files.fetch('key'))
+        chain = read_as(user, directory, files.fetch('cert'))
+        authority = read_as(user, directory, files['ca'] || files.fetch('cert'))
         pem = OpenSSL::PKey.read(key, '').to_pem + certificates(chain)
         Durable.write(@authority, certificates(authority), mode: 0o600)
         Durable.write(@pem, pem, mode: 0o600)
@@ -52,8 +53,8 @@ module PuppetX
       private
 
       # The server's account has chosen the paths, and gets the copy.
-      def read_as(user, path)
-        result = Command.run(*Account.command_as(user), 'cat', '--', path)
+      def read_as(user, directory, path)
+        result = Command.run(*Account.command_as(user), 'cat', '--', File.expand_path(path, directory))
         return result.out if result.ok?
 
         raise Puppet::Error, "cannot take over the server's certificate for replication: #{result.complaint}"
