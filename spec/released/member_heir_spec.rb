@@ -4,11 +4,11 @@ require 'fileutils'
 require 'open3'
 require 'tmpdir'
 require 'yaml'
-require_relative '../../../tools/lib/releases'
+require_relative '../../tools/lib/releases'
 
 # db3 has the plan of docs/inheriting.md, and its server stops while db1 and db2 run.
 RSpec.describe "may_start() in the heir of a member's plan" do
-  root = File.expand_path('../../..', __dir__)
+  root = File.expand_path('../..', __dir__)
   planctl = File.join(ENV.fetch('PLAN_PROGRAMS', File.join(root, 'build/release/bin')), 'planctl')
   heir = File.read("#{root}/docs/inheriting.md")[/^plan site::follower .*?^\}/m]
   gate = YAML.safe_load(File.read("#{root}/spec/plans/gate.test.yaml"), aliases: true)
