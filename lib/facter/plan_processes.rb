@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../puppet_x/plan/stored_state'
+require_relative '../puppet_x/plan/shared/stored_state'
 
 # The plan processes that have a state on this node, such as Galera::Host[member]; for galera::former_admissions.
 Facter.add(:plan_processes) do

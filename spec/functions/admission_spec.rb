@@ -2,7 +2,7 @@
 
 require_relative '../support/certificates'
 require_relative '../support/plan_helper'
-require 'puppet_x/plan/admission'
+require 'puppet_x/plan/compiler/admission'
 
 RSpec.describe 'galera::admission' do
   include_context 'with a plan run'

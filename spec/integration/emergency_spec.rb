@@ -5,7 +5,7 @@ require 'puppet_x/galera/drain/handover'
 require 'puppet_x/galera/emergency/advice'
 require 'puppet_x/galera/emergency/command'
 require 'puppet_x/galera/cli/emergency_text'
-require 'puppet_x/plan/bundler'
+require 'puppet_x/plan/compiler/bundler'
 require_relative '../support/acts'
 require_relative '../support/native_library'
 

@@ -8,7 +8,7 @@ require 'puppet_x/galera/restore/events'
 require 'puppet_x/galera/snapshot/beginning'
 require 'puppet_x/galera/tuning/checked_settings'
 require 'puppet_x/galera/tuning/chosen_sizes'
-require 'puppet_x/plan/run'
+require 'puppet_x/plan/agent/run'
 require_relative '../support/native_library'
 
 # The present code reads the files that real members had beside their plan's state. That state says what they must mean.

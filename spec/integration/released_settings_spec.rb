@@ -3,7 +3,7 @@
 require 'json'
 require 'puppet'
 require 'tmpdir'
-require_relative '../../lib/puppet_x/plan/bundler'
+require_relative '../../lib/puppet_x/plan/compiler/bundler'
 require_relative '../support/native_library'
 require_relative '../support/node'
 

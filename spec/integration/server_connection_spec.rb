@@ -4,7 +4,7 @@ require_relative '../support/plan_helper'
 require_relative '../support/puppet_server'
 require 'puppet/configurer'
 require 'puppet_x/galera/resources/haproxy_config'
-require 'puppet_x/plan/operator'
+require 'puppet_x/plan/cli/operator'
 
 # Puppet's own settings for the way to its server count for the plan as they do for the agent. The agent's code is real,
 # and the catalog comes over TLS; the server, the name server and the native engine are fakes.

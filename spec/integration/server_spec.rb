@@ -56,7 +56,7 @@ RSpec.describe 'the module on a Puppet Server' do
   def expect_nothing_native(features)
     ours = features.select { |feature| feature.start_with?(@confdir) }
     expect(ours).not_to be_empty
-    expect(ours.grep(%r{\.so\z|puppet_x/plan/(native|run)\.rb})).to be_empty
+    expect(ours.grep(%r{\.so\z|puppet_x/plan/(shared/native|agent/run)\.rb})).to be_empty
   end
 
   # The resources of a catalog.

@@ -19,7 +19,7 @@ RSpec.describe 'an agent run that galera-watch starts' do
     skip 'plan_engine.so is not built for this Ruby' unless NativeLibrary.path
 
     Node.write_plugins(path('lib'), native: true)
-    source = path('lib/puppet_x/plan/watch_card.rb')
+    source = path('lib/puppet_x/plan/watcher/watch_card.rb')
     File.write(source, File.read(source).sub(PuppetX::Plan::WatchCard::DIRECTORY, path('watch')))
     FileUtils.mkdir_p([path('node'), path('watch')])
     %w[vardir statedir codedir].each { |name| Puppet[name.to_sym] = path(name) }

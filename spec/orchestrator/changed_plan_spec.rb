@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
 require 'puppet'
-require_relative '../../lib/puppet_x/plan/alerts'
-require_relative '../../lib/puppet_x/plan/bundler'
+require_relative '../../lib/puppet_x/plan/agent/alerts'
+require_relative '../../lib/puppet_x/plan/compiler/bundler'
 require_relative '../support/reusable_daemon'
 require_relative '../support/scripted_member'
 

@@ -2,7 +2,7 @@
 
 require 'open3'
 require 'puppet'
-require_relative '../../lib/puppet_x/plan/bundler'
+require_relative '../../lib/puppet_x/plan/compiler/bundler'
 require_relative '../support/daemon'
 
 # `puppet galera` as a command, against a real orchestrator.

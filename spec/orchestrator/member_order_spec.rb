@@ -2,7 +2,7 @@
 
 require 'puppet'
 require_relative '../../lib/puppet_x/galera/cli/cluster_status'
-require_relative '../../lib/puppet_x/plan/bundler'
+require_relative '../../lib/puppet_x/plan/compiler/bundler'
 require_relative '../support/scripted_member'
 
 RSpec.describe 'The order of members' do

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'puppet'
-require_relative '../../lib/puppet_x/plan/operator'
+require_relative '../../lib/puppet_x/plan/cli/operator'
 require_relative '../support/daemon'
 require_relative '../support/plan_helper'
 

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'open3'
-require 'puppet_x/plan/table'
+require 'puppet_x/plan/shared/table'
 require_relative '../support/daemon'
 
 # A member's name with control and bidirectional characters, in what the real programs print.

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'puppet'
-require_relative '../../lib/puppet_x/plan/bundler'
+require_relative '../../lib/puppet_x/plan/compiler/bundler'
 require_relative '../support/firing_alerts'
 require_relative '../support/operator_host'
 require_relative '../support/scripted_node'

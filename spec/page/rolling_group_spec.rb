@@ -2,7 +2,7 @@
 
 require 'puppet'
 require 'socket'
-require_relative '../../lib/puppet_x/plan/bundler'
+require_relative '../../lib/puppet_x/plan/compiler/bundler'
 require_relative '../support/browser'
 require_relative '../support/scripted_node'
 

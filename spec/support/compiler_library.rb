@@ -7,7 +7,8 @@ module CompilerLibrary
       path = File.expand_path('../../lib/puppet/functions/galera/library.rb', __dir__)
       name = Puppet::Pops::Loader::TypedName.new(:function, 'galera::library')
       loader = Puppet::Pops::Loaders.static_loader
-      Puppet::Pops::Loader::RubyFunctionInstantiator.create(loader, name, path, File.read(path)).library('plan/checker')
+      Puppet::Pops::Loader::RubyFunctionInstantiator.create(loader, name, path, File.read(path))
+                                                    .library('plan/compiler/checker')
     end
   end
 end

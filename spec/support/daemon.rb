@@ -6,7 +6,7 @@ require 'net/http'
 require 'openssl'
 require 'tmpdir'
 require 'yaml'
-require_relative '../../lib/puppet_x/plan/admission'
+require_relative '../../lib/puppet_x/plan/compiler/admission'
 require_relative 'certificates'
 
 # The built plan-orchestrator on free ports of loopback, with a certificate authority of its own and one declared

@@ -2,7 +2,7 @@
 
 require 'puppet'
 require 'timeout'
-require_relative '../../lib/puppet_x/plan/bundler'
+require_relative '../../lib/puppet_x/plan/compiler/bundler'
 require_relative 'fake_member'
 
 # A running cluster of three FakeMembers in the real daemon, with the plans of this module.

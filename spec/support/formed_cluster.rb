@@ -2,7 +2,7 @@
 
 require 'json'
 require 'puppet'
-require_relative '../../lib/puppet_x/plan/bundler'
+require_relative '../../lib/puppet_x/plan/compiler/bundler'
 require_relative 'daemon'
 require_relative 'scripted_member'
 

@@ -2,7 +2,7 @@
 
 require 'open3'
 require 'puppet'
-require 'puppet_x/plan/native'
+require 'puppet_x/plan/shared/native'
 
 # The native library for this machine as it was built, for the specs that run the real engine. PLAN_ENGINES names
 # another directory of flavours.

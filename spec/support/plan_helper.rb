@@ -8,8 +8,8 @@ $LOAD_PATH.unshift(File.expand_path('../../lib', __dir__))
 require 'puppet'
 require 'puppet/test/test_helper'
 require 'tmpdir'
-require 'puppet_x/plan/loop'
-require 'puppet_x/plan/run'
+require 'puppet_x/plan/agent/loop'
+require 'puppet_x/plan/agent/run'
 require_relative 'compiler_library'
 require_relative 'fake_session'
 

@@ -58,7 +58,8 @@ RSpec.describe 'tools/check-layers' do
   it 'finds a Ruby file that lies loose, and one that requires a higher layer or a neighbour' do
     file '../lib/puppet_x/galera/loose.rb', ''
     file '../lib/puppet_x/galera/system/disk.rb', "require_relative 'command'\nrequire_relative '../backup/error'\n"
-    file '../lib/puppet_x/galera/drain/hook.rb', "require 'puppet_x/plan/table'\n  require 'puppet_x/galera/tuning/a'\n"
+    file '../lib/puppet_x/galera/drain/hook.rb',
+         "require 'puppet_x/plan/shared/table'\n  require 'puppet_x/galera/tuning/a'\n"
     expect(check).to match [[%r{drain/hook.rb:2: requires galera/tuning/a, which is not below galera/drain},
                              /loose.rb: is in no layer/, %r{system/disk.rb:2: requires galera/backup/error},
                              'layers: 5 files of 4 layers, 3 offences'], false]

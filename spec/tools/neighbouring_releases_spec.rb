@@ -2,7 +2,7 @@
 
 require 'json'
 require 'puppet'
-require_relative '../../lib/puppet_x/plan/operator'
+require_relative '../../lib/puppet_x/plan/cli/operator'
 require_relative '../../tools/lib/releases'
 
 # What must change when metadata.json gets the next version.

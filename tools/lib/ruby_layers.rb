@@ -3,7 +3,8 @@
 # The layers of lib/puppet_x. A file requires only its own folder and those of lower levels, so there is no circle.
 class RubyLayers
   LEVELS = [
-    %w[galera/system], %w[plan], %w[galera/mariadb], %w[galera/member],
+    %w[galera/system], %w[plan/shared], %w[plan/compiler plan/watcher plan/cli], %w[plan/agent],
+    %w[galera/mariadb], %w[galera/member],
     %w[tuning upgrade transfer drain comparison backup snapshot emergency rolling].map { |name| "galera/#{name}" },
     %w[galera/restore galera/doctor], %w[galera/replica], %w[galera/resources galera/cli galera/background]
   ].freeze

@@ -4,7 +4,7 @@ require 'fileutils'
 require 'json'
 require 'open3'
 require 'rbconfig'
-require_relative '../../../lib/puppet_x/plan/native'
+require_relative '../../../lib/puppet_x/plan/shared/native'
 
 module AgentBench
   # `puppet apply` processes that apply a compiled catalog, as an agent does. The module is where pluginsync puts it.

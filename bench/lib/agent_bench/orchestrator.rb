@@ -6,7 +6,7 @@ require 'open3'
 require 'puppet'
 require 'socket'
 require 'timeout'
-require_relative '../../../lib/puppet_x/plan/bundler'
+require_relative '../../../lib/puppet_x/plan/compiler/bundler'
 
 module AgentBench
   # The released daemon with one cluster of the bench, on a free port of the loopback address.

@@ -6,8 +6,8 @@ require_relative '../../puppet_x/galera/cli/conventions'
 require_relative '../../puppet_x/galera/cli/operator_word'
 require_relative '../../puppet_x/galera/cli/start_of_all'
 require_relative '../../puppet_x/galera/system/duration'
-require_relative '../../puppet_x/plan/noop_actions'
-require_relative '../../puppet_x/plan/operator'
+require_relative '../../puppet_x/plan/cli/noop_actions'
+require_relative '../../puppet_x/plan/cli/operator'
 
 Puppet::Face.define(:galera, '0.1.0') do
   extend PuppetX::Plan::NoopActions

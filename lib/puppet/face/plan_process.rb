@@ -1,11 +1,11 @@
 # frozen_string_literal: true
 
 require 'puppet/face'
-require_relative '../../puppet_x/plan/bundler'
-require_relative '../../puppet_x/plan/checker'
-require_relative '../../puppet_x/plan/noop_actions'
-require_relative '../../puppet_x/plan/table'
-require_relative '../../puppet_x/plan/written_down'
+require_relative '../../puppet_x/plan/compiler/bundler'
+require_relative '../../puppet_x/plan/compiler/checker'
+require_relative '../../puppet_x/plan/cli/noop_actions'
+require_relative '../../puppet_x/plan/shared/table'
+require_relative '../../puppet_x/plan/cli/written_down'
 
 Puppet::Face.define(:plan_process, '0.1.0') do
   extend PuppetX::Plan::NoopActions

@@ -41,7 +41,7 @@ Puppet::Type.newtype(:galera_rolling_service) do
   def pre_run_check
     return if self[:ensure] == :absent
 
-    require_relative '../../puppet_x/plan/traversal'
+    require_relative '../../puppet_x/plan/agent/traversal'
     check_service
     @watch = PuppetX::Plan::Traversal::Watch.new(catalog)
     @installing = installing?

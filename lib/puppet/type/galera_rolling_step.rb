@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../../puppet_x/galera/resources/type_mixins' unless Puppet.run_mode.server?
-require_relative '../../puppet_x/plan/run_id' unless Puppet.run_mode.server?
+require_relative '../../puppet_x/plan/agent/run_id' unless Puppet.run_mode.server?
 
 # @api private
 Puppet::Type.newtype(:galera_rolling_step) do

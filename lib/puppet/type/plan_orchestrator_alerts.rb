@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../puppet_x/plan/alerts' unless Puppet.run_mode.server?
+require_relative '../../puppet_x/plan/agent/alerts' unless Puppet.run_mode.server?
 
 Puppet::Type.newtype(:plan_orchestrator_alerts) do
   @doc = <<~DOC

@@ -226,13 +226,13 @@ Puppet::Type.newtype(:plan_process) do
 
   # The process that it runs, which keeps its name when the resource is renamed.
   def identity
-    require_relative '../../puppet_x/plan/identity'
+    require_relative '../../puppet_x/plan/agent/identity'
     @identity ||= PuppetX::Plan::Identity.new(self)
   end
 
   # Puppet asks each resource for more of them, before a run.
   def generate
-    require_relative '../../puppet_x/plan/place'
+    require_relative '../../puppet_x/plan/agent/place'
     @place ||= PuppetX::Plan::Place.behind(self)
     nil
   end
@@ -240,8 +240,8 @@ Puppet::Type.newtype(:plan_process) do
   # The plan runs from before the first change. Where the host is left out it does not, and yet nobody else may act on
   # what the plan acts on.
   def pre_run_check
-    require_relative '../../puppet_x/plan/expiry'
-    require_relative '../../puppet_x/plan/run'
+    require_relative '../../puppet_x/plan/agent/expiry'
+    require_relative '../../puppet_x/plan/agent/run'
     return if gone?
 
     run = PuppetX::Plan::Run.new(self)

@@ -23,7 +23,7 @@ using PeerExpiries = std::map<std::string, Expiry, std::less<>>;
 
 // Four weeks before the end, because Puppet's automatic renewal comes 30 days before it. At most a quarter of the
 // lifetime, so that what is issued for a few days does not warn all the time. Agents have the same rule
-// (lib/puppet_x/plan/expiry.rb).
+// (lib/puppet_x/plan/agent/expiry.rb).
 [[nodiscard]] std::chrono::sys_seconds renewal_due(const Expiry& expiry);
 
 // What expires when, and what to do.

@@ -52,7 +52,7 @@ TEST_F(SignedAdmissionsTest, AreReadAsTheModuleSignsThem) {
   for (const KeyKind kind : {KeyKind::rsa, KeyKind::p256, KeyKind::p521}) {
     const auto compiler = ca_.issue("puppet", {}, {}, kind);
     const std::string command =
-        "ruby -I " PLAN_MODULE_ROOT "/lib -r openssl -r puppet_x/plan/admission -e '"
+        "ruby -I " PLAN_MODULE_ROOT "/lib -r openssl -r puppet_x/plan/compiler/admission -e '"
         "process = { %q(certname) => %q(db1), %q(cluster) => %q(cluster_1), %q(resource) => %q(Galera::Host[m]) };"
         "key = OpenSSL::PKey.read(File.read(ARGV[0])); certificate = OpenSSL::X509::Certificate.new(File.read(ARGV[1]));"
         "print PuppetX::Plan::Admission.sign(process, key: key, certificate: certificate, time: Time.at(1_700_000_000))' " +

@@ -12,7 +12,7 @@ namespace {
 using testing::ElementsAre;
 using testing::HasSubstr;
 
-// As lib/puppet_x/plan/watch_card.rb writes it.
+// As lib/puppet_x/plan/watcher/watch_card.rb writes it.
 const std::string kCard = R"({
   "format": 1, "process": {"certname": "db1.example.com", "resource": "Galera::Host[member]"}, "cluster": "cluster_1",
   "service": "mariadb.service",

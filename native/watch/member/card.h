@@ -1,4 +1,4 @@
-// The card that an agent run leaves for the watcher (lib/puppet_x/plan/watch_card.rb): which database server is watched for
+// The card that an agent run leaves for the watcher (lib/puppet_x/plan/watcher/watch_card.rb): which database server is watched for
 // which process, whom to tell of it, and how an agent run is started on this node.
 #pragma once
 

@@ -4,7 +4,7 @@ require 'spec_helper'
 require 'tmpdir'
 require 'puppet_x/galera/rolling/health'
 require 'puppet_x/galera/rolling/service'
-require 'puppet_x/plan/run_id'
+require 'puppet_x/plan/agent/run_id'
 
 # Real catalogs and transactions. The service is a fake: shell commands that keep its state in files.
 RSpec.describe 'galera_rolling_service and galera_rolling_step' do

@@ -4,7 +4,7 @@ require 'json'
 require 'net/http'
 require 'openssl'
 require 'uri'
-require_relative '../../../lib/puppet_x/plan/admission'
+require_relative '../../../lib/puppet_x/plan/compiler/admission'
 
 module CrashSweep
   # A member that says what is recorded, as an agent would: again until it is acknowledged.

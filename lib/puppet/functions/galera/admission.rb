@@ -23,14 +23,14 @@ Puppet::Functions.create_function(:'galera::admission', Puppet::Functions::Inter
     return without('the node is not authenticated', resource) unless trusted['authenticated']
 
     process = { 'certname' => trusted['certname'], 'cluster' => cluster, 'resource' => resource }
-    call_function('galera::library', 'plan/admission').sign_by(signer, process)
+    call_function('galera::library', 'plan/compiler/admission').sign_by(signer, process)
   rescue SystemCallError, ArgumentError => e
     without("#{Puppet[:certname]} has no key and certificate to sign it with (#{e.message})", resource)
   end
 
   # With the compiler's own key and certificate.
   def signer
-    library = Puppet::Util::Platform.jruby_fips? ? 'plan/java_signer' : 'plan/openssl_signer'
+    library = Puppet::Util::Platform.jruby_fips? ? 'plan/compiler/java_signer' : 'plan/compiler/openssl_signer'
     call_function('galera::library', library).read(File.read(Puppet[:hostprivkey]), File.read(Puppet[:hostcert]))
   end
 

@@ -18,9 +18,9 @@ Puppet::Functions.create_function(:'galera::plan_bundle', Puppet::Functions::Int
   def plan_bundle(scope, plan)
     call_function('galera::require_release')
     modules = scope.environment.modules.to_h { |mod| [mod.name, mod.path] }
-    bundle = call_function('galera::library', 'plan/bundler').bundle(plan, modules)
+    bundle = call_function('galera::library', 'plan/compiler/bundler').bundle(plan, modules)
     programs = File.join(modules.fetch('galera', ''), 'files', 'bin')
-    call_function('galera::library', 'plan/checker').check(bundle, programs, modules)
+    call_function('galera::library', 'plan/compiler/checker').check(bundle, programs, modules)
     bundle
   end
 end

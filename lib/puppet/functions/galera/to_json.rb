@@ -12,6 +12,6 @@ Puppet::Functions.create_function(:'galera::to_json') do
   end
 
   def to_json(value)
-    call_function('galera::library', 'plan/rich_data').dump(value)
+    call_function('galera::library', 'plan/shared/rich_data').dump(value)
   end
 end

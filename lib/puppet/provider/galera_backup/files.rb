@@ -5,7 +5,7 @@ Puppet::Type.type(:galera_backup).providify
 return if Puppet.run_mode.server?
 
 require_relative '../../../puppet_x/galera/backup/declaration'
-require_relative '../../../puppet_x/plan/deferred_values'
+require_relative '../../../puppet_x/plan/agent/deferred_values'
 
 # @api private
 Puppet::Type.type(:galera_backup).provide(:files) do

@@ -8,7 +8,7 @@ require_relative '../../../puppet_x/galera/member/first_start'
 require_relative '../../../puppet_x/galera/resources/machine'
 require_relative '../../../puppet_x/galera/member/outside'
 require_relative '../../../puppet_x/galera/system/reach'
-require_relative '../../../puppet_x/plan/run_id'
+require_relative '../../../puppet_x/plan/agent/run_id'
 require_relative '../../../puppet_x/galera/snapshot/beginning'
 require_relative '../../../puppet_x/galera/member/start_watch'
 

@@ -10,7 +10,7 @@ require_relative '../../../puppet_x/galera/mariadb/server'
 require_relative '../../../puppet_x/galera/system/owned_file'
 require_relative '../../../puppet_x/galera/transfer/reload'
 require_relative '../../../puppet_x/galera/transfer/site_certificate'
-require_relative '../../../puppet_x/plan/expiry'
+require_relative '../../../puppet_x/plan/agent/expiry'
 
 Puppet::Type.type(:galera_client_certificate).provide(:mariadb) do
   desc 'MariaDB run by systemd, on Linux.'

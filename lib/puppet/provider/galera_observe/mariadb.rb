@@ -27,7 +27,7 @@ require_relative '../../../puppet_x/galera/tuning/local_writes'
 require_relative '../../../puppet_x/galera/tuning/running_settings'
 require_relative '../../../puppet_x/galera/member/start_watch'
 require_relative '../../../puppet_x/galera/member/watcher_report'
-require_relative '../../../puppet_x/plan/run_id'
+require_relative '../../../puppet_x/plan/agent/run_id'
 
 Puppet::Type.type(:galera_observe).provide(:mariadb) do
   include PuppetX::Galera::Machine

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'json'
-require_relative '../../plan/stored_state'
+require_relative '../../plan/shared/stored_state'
 require_relative '../mariadb/accounts'
 require_relative '../mariadb/sessions'
 require_relative '../member/data_marks'

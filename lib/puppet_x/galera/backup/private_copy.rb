@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'shellwords'
-require_relative '../../plan/noop_actions'
+require_relative '../../plan/cli/noop_actions'
 require_relative '../system/account_files'
 require_relative '../system/durable'
 require_relative '../mariadb/server'

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../plan/table'
+require_relative '../../plan/shared/table'
 require_relative '../mariadb/sql'
 
 module PuppetX

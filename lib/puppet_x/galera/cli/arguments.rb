@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../../plan/operator'
-require_relative '../../plan/table'
+require_relative '../../plan/cli/operator'
+require_relative '../../plan/shared/table'
 require_relative 'names'
 
 module PuppetX

@@ -1,9 +1,9 @@
 # frozen_string_literal: true
 
 require 'time'
-require_relative '../../plan/operator'
-require_relative '../../plan/table'
-require_relative '../../plan/written_down'
+require_relative '../../plan/cli/operator'
+require_relative '../../plan/shared/table'
+require_relative '../../plan/cli/written_down'
 require_relative 'backup_status'
 require_relative 'health'
 require_relative 'last_run'

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../plan/operator'
+require_relative '../../plan/cli/operator'
 
 module PuppetX
   module Galera

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../plan/operator'
+require_relative '../../plan/cli/operator'
 require_relative '../backup/logs/request'
 require_relative 'cluster_job'
 require_relative 'cluster_restore'

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'timeout'
-require_relative '../../plan/table'
+require_relative '../../plan/shared/table'
 require_relative '../system/duration'
 require_relative 'terminal_status'
 

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../../plan/operator'
-require_relative '../../plan/written_down'
+require_relative '../../plan/cli/operator'
+require_relative '../../plan/cli/written_down'
 require_relative 'health'
 require_relative 'last_run'
 

@@ -2,7 +2,7 @@
 
 require 'shellwords'
 require_relative '../system/account_files'
-require_relative '../../plan/noop_actions'
+require_relative '../../plan/cli/noop_actions'
 require_relative '../member/kept_copies'
 require_relative '../member/workspace'
 require_relative '../mariadb/server'

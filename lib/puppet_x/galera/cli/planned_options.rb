@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../plan/operator'
+require_relative '../../plan/cli/operator'
 require_relative '../system/option_values'
 require_relative 'planned_work'
 require_relative '../system/duration'

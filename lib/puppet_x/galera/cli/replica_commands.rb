@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../plan/noop_actions'
+require_relative '../../plan/cli/noop_actions'
 require_relative '../backup/logs/request'
 require_relative '../replica/acceptance'
 require_relative '../replica/drill'

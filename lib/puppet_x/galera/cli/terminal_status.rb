@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'time'
-require_relative '../../plan/table'
+require_relative '../../plan/shared/table'
 require_relative 'health'
 
 module PuppetX

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../plan/noop_actions'
+require_relative '../../plan/cli/noop_actions'
 require_relative '../member/member_state'
 require_relative 'line'
 require_relative 'member'

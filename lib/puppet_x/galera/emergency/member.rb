@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../../plan/run_id'
-require_relative '../../plan/stored_state'
+require_relative '../../plan/agent/run_id'
+require_relative '../../plan/shared/stored_state'
 require_relative '../member/member_state'
 require_relative '../mariadb/unit'
 

@@ -2,8 +2,8 @@
 
 require 'json'
 require 'tmpdir'
-require_relative '../../plan/native'
-require_relative '../../plan/written_down'
+require_relative '../../plan/shared/native'
+require_relative '../../plan/cli/written_down'
 
 module PuppetX
   module Galera

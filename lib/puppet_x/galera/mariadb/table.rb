@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'digest'
-require_relative '../../plan/table'
+require_relative '../../plan/shared/table'
 require_relative 'sql'
 
 module PuppetX

@@ -2,7 +2,7 @@
 
 require 'socket'
 require 'timeout'
-require_relative '../../plan/operator'
+require_relative '../../plan/cli/operator'
 
 module PuppetX
   module Galera

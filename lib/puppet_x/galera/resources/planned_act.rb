@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../plan/run_id'
+require_relative '../../plan/agent/run_id'
 require_relative 'machine'
 require_relative '../drain/stop_obstacle'
 

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../plan/deferred_values'
+require_relative '../../plan/agent/deferred_values'
 require_relative '../system/command'
 require_relative '../mariadb/option'
 

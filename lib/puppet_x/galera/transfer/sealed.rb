@@ -24,7 +24,7 @@ module PuppetX
       end
 
       def native
-        require_relative '../../plan/native' # not before: a Puppet Server reads this file with the types
+        require_relative '../../plan/shared/native' # not before: a Puppet Server reads this file with the types
         Plan::Native.load                 # which may not be there, and PlanEngine then neither
         begin
           yield

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../../plan/operator'
+require_relative '../../../plan/cli/operator'
 require_relative '../store_copies'
 
 Puppet::Face.define(:galera, '0.1.0') do

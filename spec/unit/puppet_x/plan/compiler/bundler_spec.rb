@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../../../support/plan_helper'
-require 'puppet_x/plan/bundler'
+require_relative '../../../../support/plan_helper'
+require 'puppet_x/plan/compiler/bundler'
 
 RSpec.describe PuppetX::Plan::Bundler do
   include_context 'with Puppet'
@@ -128,7 +128,7 @@ RSpec.describe PuppetX::Plan::Bundler do
   # that the watcher starts.
   %w[galera::host galera::arbitrator].each do |plan|
     it "finds no $facts in what #{plan} needs" do
-      files = described_class.bundle(plan, 'galera' => File.expand_path('../../../..', __dir__))['files']
+      files = described_class.bundle(plan, 'galera' => File.expand_path('../../../../..', __dir__))['files']
       expect(files.select { |file| file['text'].match?(/\$\{?(::)?facts\b/) }.map { |file| file['path'] }).to eq([])
     end
   end

@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
 require 'puppet'
-require_relative '../../../../lib/puppet_x/plan/orchestrators'
-require_relative '../../../../lib/puppet_x/plan/watch_card'
+require_relative '../../../../../lib/puppet_x/plan/agent/orchestrators'
+require_relative '../../../../../lib/puppet_x/plan/watcher/watch_card'
 
 RSpec.describe PuppetX::Plan::Orchestrators do
   let(:card) { instance_double(PuppetX::Plan::WatchCard, wanted?: true, store_file: '/watch/store', urls: urls) }

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../../support/plan_helper'
+require_relative '../../../../support/plan_helper'
 
 RSpec.describe PuppetX::Plan::RichData do
   include_context 'with Puppet'

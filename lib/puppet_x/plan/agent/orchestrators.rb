@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'fileutils'
-require_relative 'server_connection'
+require_relative '../shared/server_connection'
 
 module PuppetX
   module Plan

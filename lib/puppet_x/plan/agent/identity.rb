@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'fileutils'
-require_relative 'stored_state'
+require_relative '../shared/stored_state'
 
 module PuppetX
   module Plan

@@ -14,7 +14,7 @@ module PuppetX
       class Missing < Puppet::Error; end
 
       # The file itself is tried; a folder without it is as good as no folder.
-      DIRECTORY = File.expand_path('../galera/native', __dir__)
+      DIRECTORY = File.expand_path('../../galera/native', __dir__)
 
       module_function
 

@@ -2,7 +2,7 @@
 
 require_relative 'kept'
 require_relative 'relationships'
-require_relative 'rich_data'
+require_relative '../shared/rich_data'
 
 module PuppetX
   module Plan

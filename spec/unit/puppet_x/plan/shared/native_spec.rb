@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
-require_relative '../../../support/plan_helper'
-require_relative '../../../support/native_library'
-require_relative '../../../support/privileges'
+require_relative '../../../../support/plan_helper'
+require_relative '../../../../support/native_library'
+require_relative '../../../../support/privileges'
 
 RSpec.describe PuppetX::Plan::Native do
   include_context 'with Puppet'

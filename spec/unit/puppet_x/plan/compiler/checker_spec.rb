@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
 require 'open3'
-require_relative '../../../support/plan_helper'
-require 'puppet_x/plan/checker'
+require_relative '../../../../support/plan_helper'
+require 'puppet_x/plan/compiler/checker'
 
 # planctl is a script here that does what the spec wants.
 RSpec.describe PuppetX::Plan::Checker do

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'fileutils'
-require_relative '../galera/system/durable'
+require_relative '../../galera/system/durable'
 require_relative 'node_addresses'
 
 module PuppetX

@@ -3,7 +3,7 @@
 require 'json'
 require 'socket'
 require 'timeout'
-require_relative 'table'
+require_relative '../shared/table'
 
 module PuppetX
   module Plan

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../../support/plan_helper'
+require_relative '../../../../support/plan_helper'
 
 # What depends on time, with a clock that the spec moves: the session's `wait` takes as long as the spec says.
 RSpec.describe PuppetX::Plan::Loop do

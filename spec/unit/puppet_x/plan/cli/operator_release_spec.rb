@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'puppet'
-require_relative '../../../../lib/puppet_x/plan/operator'
+require_relative '../../../../../lib/puppet_x/plan/cli/operator'
 
 # The orchestrator is a fake.
 RSpec.describe PuppetX::Plan::Operator, "and the orchestrator's release" do

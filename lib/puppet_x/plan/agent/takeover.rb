@@ -2,7 +2,7 @@
 
 require 'fileutils'
 require 'json'
-require_relative '../galera/system/durable'
+require_relative '../../galera/system/durable'
 require_relative 'relationships'
 
 module PuppetX

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../../support/plan_helper'
+require_relative '../../../../support/plan_helper'
 
 # The look that is taken when nothing was remembered; spec/integration/takeover_spec.rb has the rest.
 RSpec.describe PuppetX::Plan::Takeover do

@@ -3,7 +3,7 @@
 require 'puppet'
 require 'stringio'
 require 'tempfile'
-require_relative '../../../../lib/puppet_x/plan/operator'
+require_relative '../../../../../lib/puppet_x/plan/cli/operator'
 
 # The orchestrators are fakes. Each has a list of answers, of which the last one is repeated.
 RSpec.describe PuppetX::Plan::Operator, 'with several orchestrators' do

@@ -3,7 +3,7 @@
 require 'fileutils'
 require 'json'
 require 'rbconfig'
-require_relative '../galera/system/durable'
+require_relative '../../galera/system/durable'
 require_relative 'stored_catalog'
 
 module PuppetX

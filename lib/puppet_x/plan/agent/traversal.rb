@@ -6,7 +6,7 @@ module PuppetX
     # and how, adding resources to it, and putting the loop resource at its end again.
     #
     # Everything used here is a public method of Puppet, though of private classes (the transaction, its event manager,
-    # the relationship graph): spec/unit/puppet_x/plan/traversal_spec.rb pins each on every supported Puppet.
+    # the relationship graph): spec/unit/puppet_x/plan/agent/traversal_spec.rb pins each on every supported Puppet.
     class Traversal
       REFRESH = { callback: :refresh, event: :ALL_EVENTS }.freeze
       # With these Puppet marks where containers begin and end.

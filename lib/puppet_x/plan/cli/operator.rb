@@ -7,8 +7,8 @@ require 'socket'
 require 'timeout'
 require 'uri'
 require_relative 'active_orchestrator'
-require_relative 'server_connection'
-require_relative 'table'
+require_relative '../shared/server_connection'
+require_relative '../shared/table'
 
 module PuppetX
   module Plan

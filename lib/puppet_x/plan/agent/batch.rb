@@ -3,7 +3,7 @@
 require 'set'
 require_relative 'command_result'
 require_relative 'relationships'
-require_relative 'rich_data'
+require_relative '../shared/rich_data'
 require_relative 'traversal'
 
 module PuppetX

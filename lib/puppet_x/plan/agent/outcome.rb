@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'time'
-require_relative 'table'
+require_relative '../shared/table'
 
 module PuppetX
   module Plan

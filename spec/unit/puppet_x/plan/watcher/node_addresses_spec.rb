@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../../../lib/puppet_x/plan/node_addresses'
+require_relative '../../../../../lib/puppet_x/plan/watcher/node_addresses'
 
 RSpec.describe PuppetX::Plan::NodeAddresses do
   def fake_interfaces(interfaces)

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../../support/plan_helper'
+require_relative '../../../../support/plan_helper'
 
 # The methods of Puppet that the loop relies on, though their classes are private: one that goes away or takes other
 # arguments fails here, with its name, before anything stranger happens.
