@@ -5,6 +5,8 @@ module Lab
 end
 
 %w[
-  settings shell cgroup network platform disk machine firmware imitation roots release environment agent_run server
-  status told_status cluster saved_cluster cluster_table hand_formation hand_recovery cli
+  settings shell machines/cgroup machines/network machines/platform machines/disk machines/machine machines/firmware
+  machines/imitation machines/roots site/release site/environment site/agent_run site/server site/status
+  checks/told_status site/cluster site/saved_cluster site/cluster_table benchmarks/hand_formation
+  benchmarks/hand_recovery cli
 ].each { |part| require_relative "lab/#{part}" }

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require_relative 'spec_helper'
-require 'lab/advice'
+require 'lab/checks/advice'
 
 RSpec.describe Lab::Advice do
   def steps(*lines)

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require_relative 'spec_helper'
-require_relative '../lib/lab/changed_defaults'
+require_relative '../lib/lab/checks/changed_defaults'
 
 RSpec.describe Lab::ChangedDefaults do
   # A fake of a server's answer

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require_relative 'spec_helper'
-require 'lab/earlier_release'
+require 'lab/site/earlier_release'
 
 RSpec.describe Lab::EarlierRelease do
   around { |example| Dir.mktmpdir { |dir| Dir.chdir(dir) { example.run } } }

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require_relative 'spec_helper'
-require 'lab/guide'
+require 'lab/checks/guide'
 
 RSpec.describe Lab::Guide do
   let(:site) do

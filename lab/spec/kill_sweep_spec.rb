@@ -2,7 +2,7 @@
 
 require_relative 'spec_helper'
 require 'lab/scenario'
-require 'lab/kill_sweep'
+require 'lab/outages/kill_sweep'
 
 RSpec.describe Lab::KillSweep do
   def plan(**options)

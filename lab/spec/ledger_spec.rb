@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require_relative 'spec_helper'
-require 'lab/ledger'
+require 'lab/clients/ledger'
 
 RSpec.describe Lab::Ledger do
   subject(:ledger) { described_class.new([machine('well'), machine('frozen')]) }

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require_relative 'spec_helper'
-require 'lab/module_repository'
+require 'lab/site/module_repository'
 
 RSpec.describe Lab::ModuleRepository do
   around { |example| Dir.mktmpdir { |dir| Dir.chdir(dir) { example.run } } }

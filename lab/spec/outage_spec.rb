@@ -2,7 +2,7 @@
 
 require_relative 'spec_helper'
 require 'lab/scenario'
-require 'lab/outage_sweep'
+require 'lab/outages/outage_sweep'
 
 RSpec.describe Lab::Outage do
   let(:names) { %w[db1 db2 db3] }

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require_relative 'spec_helper'
-require 'lab/outside_client'
+require 'lab/clients/outside_client'
 
 RSpec.describe Lab::OutsideClient do
   # One event a second: a write through the proxy or to a member, an error, or a status that is healthy or down.

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require_relative 'spec_helper'
-require 'lab/proxied_writes'
+require 'lab/clients/proxied_writes'
 
 RSpec.describe Lab::ProxiedWrites, '.downtime' do
   it 'adds up all pauses, and ignores the ordinary time between writes' do

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require_relative 'spec_helper'
-require 'lab/recovery_timeline'
+require 'lab/benchmarks/recovery_timeline'
 require 'rexml/document'
 
 RSpec.describe Lab::RecoveryTimeline do

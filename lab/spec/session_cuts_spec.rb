@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require_relative 'spec_helper'
-require 'lab/session_cuts'
+require 'lab/clients/session_cuts'
 
 RSpec.describe Lab::SessionCuts do
   # One letter a second for the direct client: the number of its view, an error, or silence. The cut is at second 3.

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require_relative 'spec_helper'
-require_relative '../lib/lab/sql'
+require_relative '../lib/lab/clients/sql'
 
 RSpec.describe Lab::Sql do
   # As the kernel lists them: flags, type, state, inode, path.

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require_relative 'spec_helper'
-require 'lab/workload_history'
+require 'lab/clients/workload_history'
 
 RSpec.describe Lab::WorkloadHistory do
   subject(:history) { described_class.new }

@@ -2,7 +2,7 @@
 
 require 'json'
 require 'optparse'
-require_relative 'blackout'
+require_relative 'outages/blackout'
 
 module Lab
   # The command line of lab/lab.

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'fileutils'
-require_relative 'votes'
+require_relative 'checks/votes'
 
 module Lab
   # A named course of events on real machines, with what must come of it. Scenarios are defined in lab/lib/lab/scenarios

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative 'ledger'
-require_relative 'workload'
+require_relative 'clients/ledger'
+require_relative 'clients/workload'
 
 # What scenarios say of a cluster that lives: rows that are written, members that go and come back, and whom the others
 # wait for.

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../broken_share'
+require_relative '../outages/broken_share'
 
 # Outages while a member is away, cannot start, or has damaged data.
 module Lab

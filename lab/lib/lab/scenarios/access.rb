@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../stolen_certificate'
+require_relative '../checks/stolen_certificate'
 
 # Who may not do what, on real machines.
 

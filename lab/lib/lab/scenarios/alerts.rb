@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'shellwords'
-require_relative '../prometheus'
+require_relative '../site/prometheus'
 
 # Who is alerted, and of what.
 module Lab

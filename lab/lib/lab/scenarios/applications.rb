@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../debian_packages'
+require_relative '../machines/debian_packages'
 
 # Applications from Debian's packages, on the proxy's host. They know nothing of Galera.
 module Lab

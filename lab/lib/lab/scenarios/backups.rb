@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../secret_search'
+require_relative '../checks/secret_search'
 require_relative '../../../../bench/lib/backup_bench/data'
 
 # Scheduled backups: which member makes them, who takes over, and what a power cut leaves.

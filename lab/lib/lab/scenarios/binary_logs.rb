@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../oracle'
+require_relative '../checks/oracle'
 
 # Restores from the archived binary logs have exactly the transactions up to their position.
 

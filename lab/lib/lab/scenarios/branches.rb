@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../earlier_release'
+require_relative '../site/earlier_release'
 require_relative 'site_of_last_release'
 
 # Two releases of the module on one Puppet Server.

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'openssl'
-require_relative '../stolen_certificate'
+require_relative '../checks/stolen_certificate'
 
 # Certificates that change, and a Puppet Server without OpenSSL.
 

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../storage_servers'
+require_relative '../site/storage_servers'
 
 # Sites that assign classes, and keep all else in Hiera.
 module Lab

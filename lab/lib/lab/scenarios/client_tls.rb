@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../site_certificate'
+require_relative '../site/site_certificate'
 
 # The site's certificate for database clients.
 module Lab

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../balanced_client'
-require_relative '../proxy_host'
+require_relative '../clients/balanced_client'
+require_relative '../site/proxy_host'
 
 # With default settings, an application behind the proxy gets right rows or an error.
 module Lab

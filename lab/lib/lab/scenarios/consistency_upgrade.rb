@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../earlier_release'
+require_relative '../site/earlier_release'
 
 # A running cluster of 0.8.0 gets the settings that keep its members equal.
 module Lab

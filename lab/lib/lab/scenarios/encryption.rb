@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../earlier_release'
+require_relative '../site/earlier_release'
 
 # Every way into the module ends encrypted, with the cluster's own keys.
 module Lab

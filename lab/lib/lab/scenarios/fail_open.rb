@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../module_fault'
+require_relative '../outages/module_fault'
 
 # The module's parts fail or work, and applications behind galera::haproxy go on.
 module Lab

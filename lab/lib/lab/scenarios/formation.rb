@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../changed_defaults'
+require_relative '../checks/changed_defaults'
 
 module Lab
   # What these have in common.

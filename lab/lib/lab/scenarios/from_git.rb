@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../module_repository'
+require_relative '../site/module_repository'
 
 # The module from Git, as r10k takes it.
 

@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
-require_relative '../earlier_release'
-require_relative '../pooled_clients'
-require_relative '../proxy_host'
+require_relative '../site/earlier_release'
+require_relative '../clients/pooled_clients'
+require_relative '../site/proxy_host'
 
 # What applications notice when the writer moves by plan.
 module Lab

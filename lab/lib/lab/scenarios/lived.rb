@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../earlier_release'
+require_relative '../site/earlier_release'
 
 # What happens to a cluster over the years: power cuts during DDL, a forced quorum, restored backups and snapshots.
 

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../orchestrator_load'
+require_relative '../site/orchestrator_load'
 
 # What thousands of members see of a restart. GALERA_LAB_CONNECTIONS and GALERA_LAB_RESTARTS say how many.
 

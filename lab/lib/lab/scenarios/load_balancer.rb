@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../balanced_client'
+require_relative '../clients/balanced_client'
 
 # Clients behind HAProxy, as docs/load-balancers.md describes it.
 

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../slow_disk'
+require_relative '../machines/slow_disk'
 
 # A shutdown that outlasts systemd's limits, which are shortened for that.
 

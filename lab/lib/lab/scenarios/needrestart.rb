@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../debian_packages'
+require_relative '../machines/debian_packages'
 
 # Debian's needrestart, in the mode that Ubuntu uses after each update.
 module Lab

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../debian_packages'
+require_relative '../machines/debian_packages'
 
 # What docs/other-systems.md claims: galera::member with its defaults takes a full transfer, and recovers by itself.
 module Lab

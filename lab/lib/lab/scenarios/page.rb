@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../door'
+require_relative '../machines/door'
 
 # What somebody sees who has the orchestrator's page open in a browser all the time.
 

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../site_certificate'
+require_relative '../site/site_certificate'
 
 # docs/production.md on empty machines, with the files of examples/production.
 module Lab

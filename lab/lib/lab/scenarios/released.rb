@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../earlier_release'
+require_relative '../site/earlier_release'
 
 # Running clusters of earlier releases get this one.
 

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'json'
-require_relative '../debian_packages'
+require_relative '../machines/debian_packages'
 
 # Services other than MariaDB restart in turns, as docs/rolling-restarts.md describes.
 

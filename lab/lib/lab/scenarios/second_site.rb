@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../broken_share'
+require_relative '../outages/broken_share'
 
 # docs/second-site.md, with two machines at each site.
 

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require_relative '../broken_share'
-require_relative '../production_setup'
+require_relative '../outages/broken_share'
+require_relative '../site/production_setup'
 
 # A drill and a move, as an application with TLS sees them.
 module Lab

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../example_setup'
+require_relative '../site/example_setup'
 
 # Transfers and settings on machines that have files, plugins and jobs of the site.
 module Lab

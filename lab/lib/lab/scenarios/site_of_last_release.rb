@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
-require_relative '../earlier_release'
-require_relative '../example_setup'
-require_relative '../outside_client'
+require_relative '../site/earlier_release'
+require_relative '../site/example_setup'
+require_relative '../clients/outside_client'
 
 # A production site that runs the last release, and its upgrade as the manual describes it.
 module Lab

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../next_debian'
+require_relative '../machines/next_debian'
 
 # A major upgrade with two replicas. db5 has only the module's archive, and is upgraded too late.
 module Lab

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../earlier_release'
+require_relative '../site/earlier_release'
 
 # The sizes that new members choose.
 module Lab

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../slow_disk'
+require_relative '../machines/slow_disk'
 
 # Work that takes as long as with a large database: 300 MB of changed pages, on a disk that is slowed down.
 

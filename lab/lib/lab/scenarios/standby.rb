@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require 'json'
-require_relative '../postgresql_packages'
+require_relative '../machines/postgresql_packages'
 
 # docs/standby.md, followed with two more machines: `standby` and `pg`.
 

@@ -1,8 +1,8 @@
 # frozen_string_literal: true
 
-require_relative '../ledger'
-require_relative '../secret_search'
-require_relative '../wire'
+require_relative '../clients/ledger'
+require_relative '../checks/secret_search'
+require_relative '../machines/wire'
 
 # How state comes to members that lack it: by mariadb-backup, with an account that the members share, and encrypted.
 

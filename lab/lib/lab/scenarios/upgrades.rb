@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../next_debian'
+require_relative '../machines/next_debian'
 
 # Major upgrades with Debian's real packages, from MariaDB 10.11 to 11.8, as docs/upgrades.md describes them.
 
