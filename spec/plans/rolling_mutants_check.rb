@@ -30,16 +30,15 @@ RSpec.describe 'The tests of restarts in turns' do
     'service' => {
       'an answer to an earlier run counts' => ['where $answer.run == $done.run ', ''],
       'a refusal counts as a turn' => ['if $answer.refusal {', 'if false {', 'fails or is skipped'],
-      'a failed restart is not reported' => ["if $now.restarted { 'restarted' }", "if false { 'restarted' }",
-                                             'fails or is skipped'],
+      'a failed restart is not reported' => ['if $now.restarted or ', 'if ', 'fails or is skipped'],
       'a stopped service is not reported' => ["elsif !$now.running { 'down' }", ''],
       'a failed check is not reported' => ["elsif $now.unhealthy { 'unhealthy' }", ''],
-      'a stopped service asks' => ['$now.pending and $now.running and', '$now.pending and'],
+      'a stopped service asks' => ['{ $now.running and', '{'],
       'an unhealthy service asks' => ['!$now.unhealthy and ', ''],
-      'a run asks again after its restart' => [" and $now.step == 'check'", ''],
+      'a run asks again after its restart' => [" and $now.step != 'restart'", ''],
       'a skipped service restarts' => ['($done.failed + $done.skipped)', '$done.failed', 'service is down'],
       'a failed service restarts' => ['($done.failed + $done.skipped)', '$done.skipped'],
-      'a service in noop restarts' => ['!$now.noop and ', ''],
+      'a service in noop restarts' => ['$now.noop or ', ''],
       'a node does not leave' => ['release(self)', '']
     },
     'group' => {

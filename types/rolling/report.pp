@@ -4,10 +4,13 @@
 # its restart, or it has failed the check before its restart. `pending` means that a change waits for a restart. With
 # `asks`, the agent run `run` waits for a turn.
 #
+# `failed` names the command, `before_restart` or `after_restart`, at which the node's last turn has stopped.
+#
 # @api private
 type Galera::Rolling::Report = Struct[{
   run     => String,
   away    => Optional[Enum['down', 'restarted', 'unhealthy']],
+  failed  => Optional[Enum['before', 'after']],
   pending => Boolean,
   asks    => Boolean,
 }]
