@@ -26,6 +26,7 @@ plan_layer(watch
           tables/table_change.cc tables/table_files.cc tables/table_store.cc
           sql/account_meter.cc sql/accounts.cc sql/client_probe.cc sql/database.cc sql/prober.cc sql/scheduled_events.cc
           sql/lock_survey.cc sql/read_probe.cc sql/schema_survey.cc sql/session.cc sql/table_queries.cc sql/table_survey.cc
+          sql/provider_options.cc
           recovery/component_recorder.cc recovery/departures.cc recovery/gcache_file.cc recovery/saved_view.cc
           duties/availability.cc duties/conditions.cc duties/duties.cc duties/fault_history.cc duties/trouble.cc
           health/check_log.cc health/fence_witness.cc health/health_server.cc
