@@ -212,8 +212,7 @@ RSpec.describe 'puppet galera emergency_start and emergency_join' do
   it 'lets galera_observe forget only the start and the order that are settled' do
     start = { 'id' => 'emergency-2' }
     record.write('line' => 1, 'start' => start, 'order' => '0.1')
-    catalog = Puppet::Resource::Catalog.new
-    observed = ->(*ids) { resource(:galera_observe, settled: ids, catalog: catalog).plan_data['emergency'] }
+    observed = ->(*ids) { data_after(resource(:galera_observe, settled: ids))['emergency'] }
     expect(observed.call('emergency-1', '0.1')).to eq('line' => 1, 'start' => start)
     expect(observed.call('emergency-2')).to eq('line' => 1)
   end

@@ -118,6 +118,13 @@ RSpec.describe PuppetX::Galera::Tuning::DurableWrites do
     expect { apply }.to change { synchronous('shop', 'shop/t.ibd') }.from([]).to(%w[shop shop/t.ibd])
   end
 
+  it 'reports a change of the data files, and none for a new table or log' do
+    start
+    expect(apply).to be true
+    create_table
+    expect([apply, synchronous('shop/db.opt')]).to eq([false, []])
+  end
+
   it 'is undone by the setting' do
     start
     create_table

@@ -57,6 +57,12 @@ RSpec.shared_context 'with acts' do
       .and_return(settings)
   end
 
+  # What a plan gets from it.
+  def data_after(made)
+    apply(made)
+    made.plan_data
+  end
+
   # Applies it as a catalog of its own and gives its status in the report.
   def apply(made)
     catalog = Puppet::Resource::Catalog.new

@@ -7,12 +7,31 @@ Puppet::Type.newtype(:galera_observe) do
   @doc = <<~DOC
     @summary Checks the MariaDB server of this node and reports its state to a plan.
 
-    Requested by plans; there is seldom a reason to declare it in a manifest. It changes nothing on the server and is reported
-    as no change. If the server is Synced, this is recorded: the data belongs to this installation, and the server may
-    start. With `hold => true` it also stops mariadbd and keeps it stopped, across reboots, until `galera_member` or
-    `galera_bootstrap` allows it to start; this is a change. A server that is Primary, or may be Primary but cannot be
-    queried, is not stopped, because its cluster may be running; `held` shows the result. It finishes a
-    `galera_swap` that was interrupted.
+    Requested by plans; there is seldom a reason to declare it in a manifest. Observing changes nothing, except that the
+    position of a crashed server is found by InnoDB's crash recovery. Each change is a property, so Puppet reports it
+    and `noop` prevents it.
+
+    With `hold => true` it stops mariadbd and keeps it stopped, across reboots, until `galera_member` or
+    `galera_bootstrap` allows it to start. A server that is Primary, or may be Primary but cannot be queried, is not
+    stopped, because its cluster may be running; `held` shows the result.
+
+    The other properties are the member's upkeep, and need not be given. In this order:
+
+    | property | change |
+    | --- | --- |
+    | `retries` | holds a server whose protocol Galera refuses, which systemd would restart forever |
+    | `restore` | finishes a `galera_swap` that was interrupted |
+    | `local_tables` | turns the tables that were saved before a full state transfer into a kept copy |
+    | `verdict` | records why Galera has rejected the data |
+    | `incomplete` | marks the data of a joiner that has skipped writes, so that it takes a full state transfer |
+    | `durable_writes` | sets or removes the attribute `S` of InnoDB's files. Removing it from new logs, which inherit it, is not reported |
+    | `running_defaults` | sets the module's defaults in a Synced server that was started without them |
+    | `appliers` | takes back the applier threads of release 0.5.0 |
+    | `released` | lifts the hold of a server that is Synced, or serves its data without a cluster |
+    | `ready` | records that a Synced server became ready, if its unit has not |
+    | `owned` | records that the data of a Synced server belongs to this installation |
+    | `sizes` | chooses the sizes of a new member, or records those of an existing one |
+    | `emergency` | removes the records that `settled` names |
 
     What the plan gets (`data` of the token in `synced`, all keys always there):
 
@@ -174,6 +193,32 @@ Puppet::Type.newtype(:galera_observe) do
 
     def change_to_s(_current, _desired)
       "stopped #{resource[:service]}; it is kept stopped until the cluster allows it to start"
+    end
+  end
+
+  %i[retries restore local_tables verdict incomplete durable_writes running_defaults appliers released ready owned sizes
+     emergency].each do |upkeep|
+    newproperty(upkeep) do
+      desc 'See the table of upkeep above.'
+      newvalues(:done)
+      defaultto :done
+
+      # Puppet retrieves all properties before it syncs the first, but each of these depends on the earlier ones.
+      def retrieve
+        :pending
+      end
+
+      def insync?(_current)
+        (@change = provider.pending(name)).nil?
+      end
+
+      def sync
+        @change.apply
+      end
+
+      def change_to_s(_current, _desired)
+        @change.message
+      end
     end
   end
 end

@@ -78,10 +78,18 @@ RSpec.describe 'The type galera_observe' do
       allow(unit).to receive_messages(look: look('active', running: true), journal: log)
       allow(server).to receive(:status)
         .and_return(PuppetX::Galera::Server::Status.new(sql: 'ok', cluster_status: 'Disconnected'))
-      hold ? apply(resource(:galera_observe, hold: true)) : resource(:galera_observe).plan_data
+      apply(resource(:galera_observe, hold: hold))
       expect(%w[sst_in_progress galera-needs-transfer].map { |name| File.exist?(File.join(directory, name)) })
         .to eq([incomplete] * 2)
     end
+  end
+
+  it 'gives the plan no data if skipped writes cannot be marked' do
+    allow(unit).to receive_messages(look: look('active', running: true), journal: [failed, skipped])
+    allow(server).to receive(:status)
+      .and_return(PuppetX::Galera::Server::Status.new(sql: 'ok', cluster_status: 'Disconnected'))
+    FileUtils.mkdir_p("#{directory}/galera-needs-transfer/in-the-way")
+    expect { data_after(resource(:galera_observe)) }.to raise_error(Puppet::Error, /not marked as incomplete/)
   end
 
   it "passes on the watcher's duties, and does without a damaged report" do
@@ -137,7 +145,7 @@ RSpec.describe 'The type galera_observe' do
     allow(unit).to receive(:look).and_return(look('active', running: true))
     [synced, PuppetX::Galera::Server::Status.new(sql: 'refused'), no_answer].each do |status|
       allow(server).to receive(:status).and_return(status)
-      expect(apply(resource(:galera_observe, hold: true)).changed).to be false
+      expect(apply(resource(:galera_observe, hold: true)).events.map(&:property)).not_to include('hold')
     end
     expect(state.held?).to be false
     expect(unit).not_to have_received(:stop)
@@ -160,12 +168,12 @@ RSpec.describe 'The type galera_observe' do
   end
 
   it 'tells the incarnation, and leaves it with the data once it is Synced' do
-    made = resource(:galera_observe)
-    id = made.plan_data['incarnation']
-    expect(made.plan_data).to include('incarnation' => /\A\h{8}-/, 'data_incarnation' => nil)
+    id = data_after(resource(:galera_observe))['incarnation']
+    expect(data_after(resource(:galera_observe))).to include('incarnation' => /\A\h{8}-/, 'data_incarnation' => nil)
     allow(unit).to receive(:look).and_return(look('active', running: true))
     allow(server).to receive(:status).and_return(synced)
-    expect(made.plan_data).to include('incarnation' => id, 'data_incarnation' => id, 'held' => false)
+    expect(data_after(resource(:galera_observe)))
+      .to include('incarnation' => id, 'data_incarnation' => id, 'held' => false)
     expect(state.held?).to be false
     expect(File.read(File.join(directory, 'galera-incarnation'))).to eq("#{id}\n")
   end

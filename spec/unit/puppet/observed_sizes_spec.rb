@@ -15,7 +15,7 @@ RSpec.describe 'The sizes that galera_observe reports' do
   end
 
   def sizes(**more)
-    resource(:galera_observe, config_file: "#{directory}/galera.cnf", **more).plan_data['sizes']
+    data_after(resource(:galera_observe, config_file: "#{directory}/galera.cnf", **more))['sizes']
   end
 
   it 'are chosen once, and not in a noop run' do

@@ -93,7 +93,10 @@ RSpec.describe 'What a failed start wrote at once to the error log' do
     end
 
     def observed(parameters = {})
-      provider(:galera_observe, parameters).plan_data.values_at('protocol_refused', 'running', 'held', 'ended')
+      observer = provider(:galera_observe, parameters)
+      %i[statedir statefile transactionstorefile].each { |name| Puppet[name] = File.join(directory, name.to_s) }
+      Puppet::Resource::Catalog.new.tap { |catalog| catalog.add_resource(observer.resource) }.apply
+      observer.plan_data.values_at('protocol_refused', 'running', 'held', 'ended')
     end
 
     it "ends systemd's retries, and names the way out once" do

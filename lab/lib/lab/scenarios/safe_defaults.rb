@@ -42,7 +42,8 @@ Lab::Scenario.define 'sync-binlog', 'sync_binlog is 1 unless the user sets it, a
   restart_by_hand(member(1))
   member(3).run('mariadb', '--execute', 'SET GLOBAL sync_binlog = 0')
   expect_sync_binlog %w[0 0 0]
-  expect_databases_untouched { expect_ok run_together }
+  runs = expect_databases_untouched { run_together.tap { |all| expect_ok all } }
+  expect runs.first.output.include?('Galera_observe[look]/running_defaults: set sync_binlog = 1'), 'it is not reported'
   expect_sync_binlog %w[1 0 0]
 ensure
   self.class.spoilt = true

@@ -119,16 +119,25 @@ module PuppetX
         def apply(type, **attributes)
           resource = Puppet::Type.type(type).new(name: 'emergency', catalog: @catalog, **attributes.compact)
           resource.properties.each do |property|
-            next if property.safe_insync?(property.retrieve)
+            next if property.safe_insync?(property.retrieve) || attributes[:noop]
 
             yield if block_given?
-            property.sync
+            sync(property)
           end
           resource.plan_data
         rescue Puppet::Error => e
           raise NotStarted, e.message if type == :galera_bootstrap && resource && resource.plan_data['started'] == false
 
           raise
+        end
+
+        # As in an agent run, a failure of the upkeep does not keep the member from reporting, on a full disk for one.
+        def sync(property)
+          property.sync
+        rescue Puppet::Error, SystemCallError => e
+          raise if property.resource.type != :galera_observe || property.name == :hold
+
+          Puppet.warning("#{property.resource.ref}/#{property.name}: #{e.message}")
         end
       end
     end

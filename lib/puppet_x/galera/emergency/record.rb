@@ -29,6 +29,12 @@ module PuppetX
           Durable.sync_directory(File.dirname(@directory)) if created
         end
 
+        # Of its start and its order
+        def ids
+          content = read || {}
+          [content.dig('start', 'id'), content['order']].compact
+        end
+
         # Removes the start and the order with these ids.
         def forget(ids)
           content = read or return

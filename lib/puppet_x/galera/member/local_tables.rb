@@ -10,10 +10,13 @@ module PuppetX
       module LocalTables
         ARCHIVES = 'galera-local-tables-*.log'
 
+        def self.archives(datadir)
+          Dir.glob(ARCHIVES, base: datadir.path).map { |name| File.join(datadir.path, name) }
+        end
+
         # Turns each archive into a kept copy, unless the donor had the same rows.
         def self.keep(datadir)
-          Dir.glob(ARCHIVES, base: datadir.path).each do |name|
-            archive = File.join(datadir.path, name)
+          archives(datadir).each do |archive|
             copy = KeptCopies.new(datadir).unpack(archive)
             Puppet.warning("A full state transfer replaced tables that do not replicate; see #{copy}") if copy
             Durable.unlink(archive)

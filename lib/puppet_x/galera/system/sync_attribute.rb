@@ -16,17 +16,18 @@ module PuppetX
         false
       end
 
-      # Setting it also syncs what was written before. The file may be gone.
+      # Setting it also syncs what was written before. The file may be gone. Returns whether it changed.
       def self.change(path, on)
         File.open(path, File::RDONLY | File::NONBLOCK) do |file|
           old = flags(file)
-          next if old.anybits?(FS_SYNC_FL) == on
+          next false if old.anybits?(FS_SYNC_FL) == on
 
           file.ioctl(FS_IOC_SETFLAGS, [old ^ FS_SYNC_FL].pack('Q'))
           file.fsync if on
+          true
         end
       rescue Errno::ENOENT
-        nil
+        false
       end
 
       def self.flags(file)

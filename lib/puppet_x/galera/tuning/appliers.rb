@@ -20,18 +20,20 @@ module PuppetX
           @written = ChosenSizes.written_in(file)[NAME]
         end
 
-        # The option file may have lost the line since the server read it. Another value from SET GLOBAL is the user's.
-        def restore_default
+        # The number of appliers, if the server runs with those of that release; else nil. The option file may have lost
+        # the line since the server read it. Another value from SET GLOBAL is the user's.
+        def excess
           return if set_by_user?
 
           value, origin = @server.execute(QUERY).split
-          return unless value.to_i > 1 && (origin == 'CONFIG' || value == @written)
-
-          @server.execute("SET GLOBAL #{NAME} = 1;\n")
-          Puppet.notice("set #{NAME} = 1 in the running database server, because #{value} appliers can lose rows " \
-                        '(docs/module-upgrades.md#rows-lost-by-parallel-appliers)')
+          value.to_i if value.to_i > 1 && (origin == 'CONFIG' || value == @written)
         rescue Puppet::Error => e
-          Puppet.warning("cannot check or set #{NAME} in the running database server: #{e.message}")
+          Puppet.warning("cannot check #{NAME} in the running database server: #{e.message}")
+          nil
+        end
+
+        def restore_default
+          @server.execute("SET GLOBAL #{NAME} = 1;\n")
         end
 
         private

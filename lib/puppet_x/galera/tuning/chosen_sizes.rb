@@ -31,13 +31,17 @@ module PuppetX
           @server = server
         end
 
+        def recorded?
+          File.exist?(@file)
+        end
+
         def choose(capacity)
-          record(Sizes.for(capacity)) unless File.exist?(@file)
+          record(Sizes.for(capacity)) unless recorded?
         end
 
         # After a loss of the state directory. The plan's option file and Galera's cache still have the sizes.
         def recover(option_file)
-          return if File.exist?(@file)
+          return if recorded?
 
           cache = File.size?(File.join(@server.datadir, Datadir::GCACHE)) unless set_by_user?(Sizes::GCACHE)
           record(self.class.written_in(option_file).merge(Sizes::GCACHE => Sizes.megabytes(cache.to_i)).compact)

@@ -26,17 +26,19 @@ module PuppetX
         end
 
         # +release+: of the running server, or else of the installed one. +answers+: whether a server takes queries.
+        # Returns whether a folder or a data file has changed.
         def apply(release:, answers:)
-          return unless release && File.directory?(@datadir)
+          return false unless release && File.directory?(@datadir)
+          return unmark if declined?
+          return mark if release.to_i < 11
 
-          if declined? then unmark
-          elsif release.to_i < 11 then mark
-          elsif answers then writes_through? ? unmark : mark
-          end
+          answers && (writes_through? ? unmark : mark)
         rescue Errno::ENOTTY, Errno::EOPNOTSUPP => e
           Puppet.info("the file system has no attribute for synchronous writes: #{e.message}") # the doctor reports it
+          false
         rescue SystemCallError, Puppet::Error, AdvisedError => e
           Puppet.warning("cannot make InnoDB's writes in #{@datadir} durable: #{e.message}")
+          false
         end
 
         # Whether the running server lacks this protection, although the user has not turned it off.
@@ -60,20 +62,27 @@ module PuppetX
         end
 
         def unmark
-          change(false) if SyncAttribute.set?(@datadir)
+          SyncAttribute.set?(@datadir) && change(false)
+        end
+
+        # The files are changed in a child process, which answers through the pipe.
+        def change(on)
+          system = system_patterns
+          IO.pipe do |reader, writer|
+            AccountFiles.of(@datadir).perform { writer.syswrite('.') if change_files(on, system).positive? }
+            reader.read_nonblock(1, exception: false) == '.'
+          end
         end
 
         # Folders come first, so a table that is created meanwhile inherits the change or is listed. Other files, such
-        # as the redo log, have inherited the attribute and do not need it.
-        def change(on)
-          system = system_patterns
-          AccountFiles.of(@datadir).perform do
-            [@datadir, *entries('*/')].each { |folder| SyncAttribute.change(folder, on) }
-            data = [*entries('*/*.ibd', *system), *external_tables]
-            others = entries('*', '*/*').reject { |file| file.end_with?('.frm') } - data
-            data.each { |file| SyncAttribute.change(file, on) }
-            others.each { |file| SyncAttribute.change(file, false) if File.file?(file) }
-          end
+        # as the redo log, have inherited the attribute and do not need it. They are not in the returned count.
+        def change_files(on, system)
+          changed = [@datadir, *entries('*/')].count { |folder| SyncAttribute.change(folder, on) }
+          data = [*entries('*/*.ibd', *system), *external_tables]
+          others = entries('*', '*/*').reject { |file| file.end_with?('.frm') } - data
+          changed += data.count { |file| SyncAttribute.change(file, on) }
+          others.each { |file| SyncAttribute.change(file, false) if File.file?(file) }
+          changed
         end
 
         def system_patterns

@@ -25,14 +25,20 @@ module PuppetX
         (@server.options - ["--#{@name}=#{@value}"]).any? { |option| Option.new(option).sets?(@name, @shortest) }
       end
 
-      # Sets it in a running server that still has MariaDB's built-in value. A value from SET GLOBAL stays.
-      def apply_default
-        return if set_by_user? || @server.execute("#{ORIGIN}'#{@name.upcase}';\n").strip != 'COMPILE-TIME'
-
-        @server.execute("SET GLOBAL #{@name} = #{@value};\n")
-        Puppet.notice("set #{@name} = #{@value} in the running database server")
+      # Whether the running server still has MariaDB's built-in value. A value from SET GLOBAL stays.
+      def missing?
+        !set_by_user? && @server.execute("#{ORIGIN}'#{@name.upcase}';\n").strip == 'COMPILE-TIME'
       rescue Puppet::Error => e
-        Puppet.warning("cannot check or set #{@name} in the running database server: #{e.message}")
+        Puppet.warning("cannot check #{@name} in the running database server: #{e.message}")
+        false
+      end
+
+      def assignment
+        "#{@name} = #{@value}"
+      end
+
+      def apply
+        @server.execute("SET GLOBAL #{assignment};\n")
       end
 
       private

@@ -20,14 +20,15 @@ RSpec.describe PuppetX::Galera::ServerDefault do
 
   it 'sets the default in a server that has the built-in value' do
     server = fake_server('--sync_binlog=1')
-    described_class.new(server, 'sync_binlog').apply_default
+    default = described_class.new(server, 'sync_binlog')
+    expect(default).to be_missing
+    default.apply
     expect(server).to have_received(:execute).with(/\ASET GLOBAL sync_binlog = 1/)
   end
 
   it 'keeps a value that was set at the start or later, or that waits for a restart' do
     [fake_server(origin: 'CONFIG'), fake_server(origin: 'SQL'), fake_server('--sync_binlog=0')].each do |server|
-      described_class.new(server, 'sync_binlog').apply_default
-      expect(server).not_to have_received(:execute).with(/SET/)
+      expect(described_class.new(server, 'sync_binlog')).not_to be_missing
     end
   end
 
@@ -52,7 +53,7 @@ RSpec.describe PuppetX::Galera::ServerDefault do
     server = fake_server
     allow(server).to receive(:execute).and_raise(Puppet::Error, 'Too many connections')
     allow(Puppet).to receive(:warning)
-    described_class.new(server, 'sync_binlog').apply_default
+    expect(described_class.new(server, 'sync_binlog')).not_to be_missing
     expect(Puppet).to have_received(:warning).with(/sync_binlog.*Too many connections/)
   end
 end
