@@ -18,6 +18,7 @@
 #include "watch/meters/work_monitor.h"
 #include "watch/recovery/component_recorder.h"
 #include "watch/recovery/departures.h"
+#include "watch/recovery/read_lock_meter.h"
 #include "watch/recovery/saved_view.h"
 #include "watch/runs/puppet_agent.h"
 #include "watch/sql/account_meter.h"
@@ -65,6 +66,7 @@ struct Observer::State {
   WorkMonitor long_work = WorkMonitor({.service = service});
   ReplicationMeter meter = {};
   GcacheMeter gcache_meter = {};
+  ReadLockMeter read_lock = {};
   const std::string boot = boot_id();
   std::unique_ptr<Systemd> systemd = {};
   std::optional<Unit> unit = {};    // nothing: to be asked for
@@ -162,6 +164,7 @@ Answer Observer::State::ask_server(const Unit& server) {
 
 // The last record is amended before the next one can follow it.
 void Observer::State::record_history(const Unit& server, const Answer& answer) {
+  const auto ahead = read_lock.view_behind_writes(answer);
   recorder.amend([&](ComponentRecords records) {
     if (records.empty()) return records;
     if (records.back().invocation != server.invocation) {
@@ -170,7 +173,6 @@ void Observer::State::record_history(const Unit& server, const Answer& answer) {
     }
     if (answer.sql != Sql::ok) return records;
     if (has_lost_quorum(answer, records.back().component)) return with_lost_quorum(std::move(records), recorder.last_seqno());
-    const auto ahead = view_ahead_of(answer);
     auto& unapplied = records.back().unapplied_view;
     unapplied = ahead ? updated(unapplied, *ahead, galera_peers(server.main_pid)) : std::nullopt;
     return records;

@@ -53,6 +53,7 @@ struct Counters {
   std::int64_t waiting_sessions = 0;                    // counted only while nothing commits
   std::int64_t dirty_bytes = 0;                         // in InnoDB's buffer pool
   std::int64_t applied_rows = 0;                        // of an applier's open transaction; only while nothing commits
+  std::int64_t received = 0;                            // events that appliers have taken from the receive queue
 
   bool operator==(const Counters&) const = default;
 };

@@ -36,6 +36,15 @@ std::optional<SavedView> read_saved_view(const std::filesystem::path& datadir) {
   return std::nullopt;
 }
 
+std::optional<std::int64_t> saved_seqno(const std::filesystem::path& datadir) {
+  std::istringstream words(small_file(datadir / "grastate.dat"));
+  std::int64_t seqno = -1;
+  for (std::string word; words >> word;) {
+    if (word == "seqno:" && words >> seqno && seqno >= 0) return seqno;
+  }
+  return std::nullopt;
+}
+
 std::optional<std::set<std::string>> galera_peers(int pid) {
   const auto links = GaleraLinks().read(pid, 1);
   if (!links) return std::nullopt;

@@ -36,7 +36,7 @@ constexpr const char* kStatus =
     " 'wsrep_local_recv_queue', 'wsrep_local_send_queue', 'wsrep_flow_control_paused_ns', 'wsrep_flow_control_sent',"
     " 'wsrep_flow_control_requested', 'Threads_connected', 'wsrep_replicated_bytes', 'wsrep_received_bytes',"
     " 'wsrep_local_cached_downto', 'Threads_running', 'Innodb_buffer_pool_bytes_dirty', 'wsrep_gcomm_uuid', 'Acl_users',"
-    " 'wsrep_cluster_weight')";
+    " 'wsrep_cluster_weight', 'wsrep_received')";
 // Sessions that wait for a lock or for their commit. One that waits for a row looks like one that works. A read that
 // waits for wsrep_sync_wait is "starting", too, but shows nothing about writes.
 constexpr const char* kWaiting =
@@ -115,7 +115,8 @@ Counters read_counters(const Rows& rows) {
           .cached_downto = number(rows, "wsrep_local_cached_downto"),
           .waiting_sessions = number(rows, "waiting_sessions").value_or(0),
           .dirty_bytes = number(rows, "Innodb_buffer_pool_bytes_dirty").value_or(0),
-          .applied_rows = number(rows, "applied_rows").value_or(0)};
+          .applied_rows = number(rows, "applied_rows").value_or(0),
+          .received = number(rows, "wsrep_received").value_or(0)};
 }
 
 std::optional<std::int64_t> read_weight(const Rows& rows) {

@@ -27,6 +27,31 @@ module Lab
       cut(*survivors)
     end
 
+    # Yields while db1 and db2 have read locks. Then db3 loses power.
+    def cut_beside_read_locks
+      create_visits
+      survivors.each do |machine|
+        await_next_polls(machine)
+        machine.run('systemd-run', '--collect', '--quiet', 'mariadb', '--execute',
+                    'FLUSH TABLES WITH READ LOCK; DO SLEEP(300)')
+        Shell.wait_until('the lock', seconds: NOTICED_SECONDS) do
+          File.read(File.join(machine.disk, DATA, 'grastate.dat')).match?(/^seqno: +\d/)
+        end
+      end
+      yield if block_given?
+      cut(member(3))
+      Shell.wait_until('a view of two', seconds: NOTICED_SECONDS) { survivors.all? { |one| saved_view_size(one) == 2 } }
+      survivors.each { |machine| await_next_polls(machine) }
+    end
+
+    # The watcher writes this file after each poll.
+    def await_next_polls(machine, count = 4)
+      times = []
+      Shell.wait_until("#{count} polls", seconds: NOTICED_SECONDS, every: 0.5) do
+        (times |= [machine.run('sh', '-c', 'stat -c %y /run/galera-watch/*.status')]).size > count
+      end
+    end
+
     def saved_view_size(machine)
       File.read(File.join(machine.disk, DATA, 'gvwstate.dat')).scan(/^member:/).size
     end
@@ -99,6 +124,33 @@ Lab::Scenario.define 'slow-appliers-wait', 'two lose power before they have appl
   boot(member(3))
   expect_visits(Lab::Scenario::KEPT_VISITS)
   expect_whole(restarts: 1..1)
+  expect cluster.members.flat_map { |machine| kept_copies_of(machine) }.empty?, 'a member has kept its data aside'
+end
+
+Lab::Scenario.define 'locked-pair-serves', 'two with read locks lack only the departure of the third, and crash' do
+  formed_cluster
+  cut_beside_read_locks
+  expect survivors.none? { |machine| unapplied_view?(machine) }, 'a watcher has recorded that writes are missing'
+  survivors.each { |machine| signal_database(machine, 'KILL') }
+  await_survivors
+  as_root(member(1), 'INSERT INTO lab.visits VALUES (0, NULL)')
+  boot(member(3))
+  expect_visits(Lab::Scenario::VISITS + 1)
+  expect cluster.members.flat_map { |machine| kept_copies_of(machine) }.empty?, 'a member has kept its data aside'
+  await_status(/\A\S+ healthy/)
+end
+
+Lab::Scenario.define 'locked-pair-waits', 'the same with one write behind the locks: they wait for the third (S35)' do
+  formed_cluster
+  [1, 4].each do |appliers|
+    survivors.each { |machine| as_root(machine, "SET GLOBAL wsrep_slave_threads = #{appliers}") }
+    cut_beside_read_locks { as_root(member(3), 'INSERT INTO lab.visits VALUES (0, NULL)') }
+    survivors.each { |machine| signal_database(machine, 'KILL') }
+    await_status(/all members wait for db3/)
+    expect survivors.none? { |machine| component(machine) == 'Primary' }, 'Galera has restored the pair'
+    boot(member(3))
+    expect_visits(Lab::Scenario::VISITS + 1)
+  end
   expect cluster.members.flat_map { |machine| kept_copies_of(machine) }.empty?, 'a member has kept its data aside'
 end
 
