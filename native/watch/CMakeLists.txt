@@ -29,6 +29,7 @@ plan_layer(watch
           sql/provider_options.cc
           recovery/component_recorder.cc recovery/departures.cc recovery/gcache_file.cc recovery/saved_view.cc
           recovery/read_lock_meter.cc
+          recovery/gcache_syncer.cc
           duties/availability.cc duties/conditions.cc duties/duties.cc duties/fault_history.cc duties/trouble.cc
           health/check_log.cc health/fence_witness.cc health/health_server.cc
           writer/binlog_filters.cc writer/client_sockets.cc writer/election.cc writer/elector.cc writer/lock_plugin.cc

@@ -19,6 +19,7 @@
 #include "watch/recovery/component_recorder.h"
 #include "watch/recovery/departures.h"
 #include "watch/recovery/read_lock_meter.h"
+#include "watch/recovery/gcache_syncer.h"
 #include "watch/recovery/saved_view.h"
 #include "watch/runs/puppet_agent.h"
 #include "watch/sql/account_meter.h"
@@ -67,6 +68,7 @@ struct Observer::State {
   ReplicationMeter meter = {};
   GcacheMeter gcache_meter = {};
   ReadLockMeter read_lock = {};
+  GcacheSyncer gcache_syncer = {};
   const std::string boot = boot_id();
   std::unique_ptr<Systemd> systemd = {};
   std::optional<Unit> unit = {};    // nothing: to be asked for
@@ -148,6 +150,7 @@ Answer Observer::State::ask_server(const Unit& server) {
   symptoms.record_cpu(cpu_time_of(pid), Clock::now());
   polled = Clock::now();
   connected = database.descriptor() >= 0;
+  if (answer.sql != Sql::silent) gcache_syncer.follow(answer.gcache_file);
   record_history(server, answer);
   database.free_reserved_connection();
   if (answer.sql == Sql::denied) {

@@ -14,6 +14,7 @@ plan_test(watch PARTS 4
           port_probe_test.cc isolation_meter_test.cc lock_meter_test.cc recorded_poll.cc writer_table_test.cc
           galera_links_test.cc table_store_test.cc wait_exemption_test.cc
           provider_options_test.cc
+          gcache_syncer_test.cc
   DEPENDS watch test_https)
 
 if(PLAN_TESTS)

@@ -103,6 +103,7 @@ struct Answer {
   int port = 0;                                     // for clients
   std::optional<std::int64_t> cluster_weight = {};  // of all members of its component
   std::optional<std::chrono::milliseconds> suspect_timeout = {};   // the provider's option evs.suspect_timeout
+  std::string gcache_file = {};
 
   bool operator==(const Answer&) const = default;
 };

@@ -14,6 +14,7 @@
 #include "watch/meters/gcache_meter.h"
 #include "watch/meters/isolation_meter.h"
 #include "watch/sql/accounts.h"
+#include "watch/sql/provider_options.h"
 #include "watch/sql/session.h"
 #include "watch/sql/talk.h"
 #include "watch/system/server_socket.h"
@@ -136,6 +137,14 @@ std::vector<std::string> read_directories(const Rows& rows) {
   return all;
 }
 
+// The server runs in its data directory. An absolute name replaces what comes before it.
+std::string read_gcache_file(const Rows& rows) {
+  const std::string options = text(rows, "wsrep_provider_options").value_or("");
+  const auto name = provider_option(options, "gcache.name");
+  if (!name) return {};
+  return std::filesystem::path(text(rows, "datadir").value_or("")) / provider_option(options, "gcache.dir").value_or("") / *name;
+}
+
 // How many more clients the server takes; -1 while the one extra connection for administrators is in use, too.
 std::int64_t free_connections(const Rows& rows) {
   const auto limit = number(rows, "max_connections");
@@ -186,6 +195,7 @@ Answer read(const Rows& rows) {
     if (const auto value = text(rows, name)) answer.settings[name] = printable(*value);
   }
   answer.directories = read_directories(rows);
+  answer.gcache_file = read_gcache_file(rows);
   return answer;
 }
 

@@ -1,0 +1,19 @@
+# frozen_string_literal: true
+
+# The program of tools/test-failover.
+
+require 'optparse'
+require_relative 'power_trial'
+
+TRIALS = { 'power' => Failover::PowerTrial }.freeze
+
+$stdout.sync = true
+options = { rounds: 1, control: true, watcher: 'build/release/bin/galera-watch' }
+name, *cases = OptionParser.new do |known|
+  known.on('--rounds N', Integer)
+  known.on('--[no-]control')
+  known.on('--watcher FILE')
+end.parse(ARGV, into: options)
+trial = TRIALS.fetch(name) { abort "test-failover: the trials are #{TRIALS.keys.join(', ')}" }
+Failover::Cluster.prepare_host(options.fetch(:watcher))
+exit trial.new(cases, options).call
