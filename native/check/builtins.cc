@@ -45,7 +45,8 @@ TypePtr clock_type() {
   const TypePtr number = types::integer();
   return types::struct_({{"date", types::string(), false}, {"time", types::string(), false}, {"weekday", types::string(), false},
                          {"year", number, false}, {"month", number, false}, {"day", number, false}, {"hour", number, false},
-                         {"minute", number, false}, {"timestamp", types::make(TypeKind::timestamp), false}});
+                         {"minute", number, false}, {"timestamp", types::make(TypeKind::timestamp), false},
+                         {"skipped", types::optional(types::make(TypeKind::boolean)), true}});
 }
 
 }  // namespace

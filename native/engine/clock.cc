@@ -22,8 +22,8 @@ std::string print(const char* format, int a, unsigned b, unsigned c) {
   return text;
 }
 
-// `minute`: of the zone's time; `at`: the instant, in seconds.
-Value describe(std::int64_t minute, std::int64_t at) {
+// `minute`: of the zone's time; `at`: the instant, in seconds. `skipped`: daylight saving leaves that minute out.
+Value describe(std::int64_t minute, std::int64_t at, bool skipped) {
   static constexpr const char* kWeekdays[] = {"Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"};
   const std::chrono::sys_time<minutes> time{minutes(minute)};
   const auto day = std::chrono::floor<std::chrono::days>(time);
@@ -40,6 +40,7 @@ Value describe(std::int64_t minute, std::int64_t at) {
   value.set("hour", Value::integer(of_day / kMinute));
   value.set("minute", Value::integer(of_day % kMinute));
   value.set("timestamp", Value::timestamp(at * 1'000'000'000));
+  if (skipped) value.set("skipped", Value::boolean(true));
   return value.build();
 }
 
@@ -79,7 +80,7 @@ Clock::Reading Clock::read(std::string_view zone) {
       shown = std::max(shown, whole_minutes(earlier + offset_at(earlier)));
     }
   }
-  return {describe(shown, at), static_cast<std::uint64_t>(shown), minute_ - origin_};
+  return {describe(shown, at, shown < whole_minutes(at + offset)), static_cast<std::uint64_t>(shown), minute_ - origin_};
 }
 
 }  // namespace plan::engine

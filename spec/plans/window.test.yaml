@@ -40,6 +40,18 @@ tests:
     - { at: 2339m, expect: window_is_open() }
     - { at: 39h, expect: '!window_is_open()' }
 
+  # Berlin's clocks go from 02:00 to 03:00 at 2161h.
+  a window that daylight saving skips stays closed:
+    - at: 2160h
+    - { set: { window: { hours: '02:00-03:00', time_zone: Europe/Berlin } }, send: { wishes: a } }
+    - { at: 2183h, expect: $turns.empty }
+    - { at: 2184h, expect: "$turns == ['a']" }
+
+  a window whose start is skipped opens when the clocks have gone forward:
+    - at: 2160h
+    - { set: { window: { hours: '02:30-03:30', time_zone: Europe/Berlin } }, expect: '!window_is_open()' }
+    - { at: 2161h, expect: window_is_open() }
+
   a changed window counts at once, also several times in one minute:
     - &open { set: { window: { hours: '00:00-01:00' } }, expect: window_is_open() }
     - &closed { set: { window: { hours: '05:00-06:00' } }, expect: '!window_is_open()' }
