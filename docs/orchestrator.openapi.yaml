@@ -752,6 +752,8 @@ components:
               restart_order: {type: integer, nullable: true, description: how many members come before it in a rolling restart}
               milestones: {type: object, nullable: true, additionalProperties: true, description: 'sentences for the timeline, by topic'}
               turn: {type: string, description: 'only in a galera::rolling_group: has, waits or none'}
+              service: {type: string, description: 'only in a galera::rolling_group: the service that takes turns'}
+              order: {type: string, nullable: true, description: "only in a galera::rolling_group: an operator's restart is due or cancelled"}
               rebuild: {type: string, nullable: true, description: 'its last rebuild: pending, blocked or done'}
               planned:
                 type: string

@@ -60,7 +60,7 @@ define galera::rolling_service (
     ensure           => $ensure,
     plan             => 'galera::rolling::service',
     bundle           => galera::plan_bundle('galera::rolling::service'),
-    parameters       => { 'cluster' => $group, 'host' => $trusted['certname'], 'service' => $service },
+    parameters       => { 'cluster' => $group, 'host' => $trusted['certname'], 'service' => $service, 'wait' => $seconds },
     cluster          => $group,
     admission        => galera::admission($group, $process),
     formerly         => galera::former_admissions($group, $process),

@@ -10,7 +10,7 @@ RSpec.describe 'galera::rolling_service' do
   it 'declares two resources, and sends neither the health command nor a plan about MariaDB' do
     is_expected.to contain_galera_rolling_service('etcd').with(health_timeout: 120)
     process = catalogue.resource('Plan_process', 'Galera::Rolling_service[etcd]')
-    expect(process[:parameters].keys).to eq(%w[cluster host service])
+    expect(process[:parameters].keys).to eq(%w[cluster host service wait])
     expect(process[:bundle]['files'].map { |file| file['path'] }).to all(include('/rolling/'))
     expect(catalogue.resources.map(&:type) - %w[Stage Class])
       .to contain_exactly('Galera::Rolling_service', 'Galera_rolling_service', 'Plan_process')
@@ -29,11 +29,12 @@ end
 
 RSpec.describe 'galera::rolling_group' do
   let(:title) { 'etcd' }
-  let(:params) { { at_once: 2, window: { 'hours' => '01:00-04:00' } } }
+  let(:params) { { at_once: 2, pause_between: '2m', window: { 'hours' => '01:00-04:00' } } }
 
   it 'declares its plan with the parameters, and no plan about MariaDB' do
     declared = JSON.parse(catalogue.resource('File', '/etc/plan-orchestrator/clusters.d/etcd.json')[:content])
-    expect(declared['parameters']).to eq('at_once' => 2, 'window' => { 'hours' => '01:00-04:00' })
+    expect(declared['parameters'])
+      .to eq('at_once' => 2, 'pause_between' => 120, 'window' => { 'hours' => '01:00-04:00' })
     expect(declared['bundle']['files'].map { |file| file['text'] }.join).not_to match(/mariadb|wsrep/i)
   end
 end

@@ -66,8 +66,96 @@ RSpec.describe 'galera::rolling_group' do
     expect(galera('exclude', 'cluster_1', 'n1.test', '--yes')).to match([0, /done, by localhost/, ''])
     expect(nodes[1].answer).to eq('granted')
     nodes[1].check
-    expect(galera('status')).to match([0, /\Acluster_1: healthy, 2 of 2 members/, ''])
+    expect(galera('status')).to match([0, /\Acluster_1: healthy, 2 nodes$/, ''])
     expect(overview['decisions']).to eq([{ 'decision' => 'exclude', 'member' => 'n1.test', 'by' => 'localhost' }])
+  end
+
+  it 'forgets a node, whether or not it was excluded' do
+    nodes[0].ask
+    galera('exclude', 'n2', '--yes')
+    expect(galera('exclude', 'n1', '--forget', '--yes')).to match([0, /counts as away now.*forgets n1.test/m, String])
+    expect(galera('exclude', 'n2', '--forget', '--yes')).to match([0, /forgets n2.test/, String])
+    expect(overview).to include('health' => 'healthy', 'members' => [include('certname' => 'n3.test')],
+                                'decisions' => [])
+  end
+
+  it 'counts nodes, and shows only the columns that a service has' do
+    ScriptedNode.new(@daemon, 'n1.test', title: 'second').tap(&:join).ask
+    nodes[1].ask
+    expect(overview['size']).to eq(3)
+    expect(galera('status')[1]).to match(/\Acluster_1: maintenance, 2 of 3 nodes healthy, 1 waiting for a turn$/)
+      .and match(/^  MEMBER +SERVICE +STATE +SEEN\n  n1.test +etcd +running +\S+Z$/)
+    expect(galera('members')[1]).to match(/\ACLUSTER +MEMBER +SERVICE +STATE +SEEN$/)
+  end
+
+  it 'keeps its health through a restart of the orchestrator, for as long as the reports are recent' do
+    @daemon.halt
+    @daemon.start
+    expect(galera('status')).to match([0, /healthy, 3 nodes$.*running +\d+-/m, ''])
+    sleep 0.01 until overview['members'].all? { |row| row['heard_ms'] < (Time.now.to_f - 1) * 1000 }
+    expect(galera('status', '--max-age', '1s')).to match([1, /n1.test has not run its agent lately/, ''])
+  end
+
+  it 'gives a turn to a node of 0.8.0 without an offer, and only refusals that it knows' do
+    nodes[0].check(pending: true, asks: true, waits: nil)
+    expect(overview['members'].first).to include('turn' => 'has')
+    galera('pause', '--yes', '--timeout', '0')
+    nodes[1].ask(waits: nil)
+    nodes[2].ask
+    expect(nodes.drop(1).map(&:answer)).to eq(%w[store_lost paused])
+  end
+
+  describe 'a command that waits' do
+    # The block plays the nodes, once the orchestrator has taken the command.
+    def following(*words, taken:)
+      command = Thread.new { galera(*words, '--yes') }
+      sleep 0.02 until taken.call || !command.alive?
+      yield
+      command.value
+    end
+
+    def restarting(*words, &block)
+      following('restart', *words, taken: -> { overview['members'].any? { |row| row['order'] } }, &block)
+    end
+
+    def take_turn(node, **result)
+      node.ask(pending: false, ordered: true)
+      expect(node.answer).to eq('granted')
+      node.report_run(**result)
+    end
+
+    let(:parameters) { { window: { hours: '00:00-24:00', days: [(Time.now + (3 * 86_400)).strftime('%A')] } } }
+
+    it 'follows a restart outside the window until all nodes are back' do
+      result = restarting do
+        expect(alerts).to eq([])
+        nodes.each { |node| take_turn(node) }
+      end
+      expect(result).to match([0, /next agent run, 1 at a time, also outside the window.*^finished/m, String])
+    end
+
+    it 'ends when a node has failed' do
+      result = restarting { take_turn(nodes[0], away: 'restarted') }
+      expect(result).to match([2, /not finished.*n1.test keeps the turn/m, String])
+    end
+
+    it 'ends when the restart is cancelled, or a node is late' do
+      expect(restarting('n2') { galera('restart', '--cancel', '--yes') }).to match([2, /not finished/, String])
+      expect(galera('restart', 'n3', '--yes', '--timeout', '1s')).to match([2, /n3.test waits to restart/, String])
+    end
+
+    it 'pauses when the present turn has ended, and resumes' do
+      galera('restart', '--yes', '--timeout', '0')
+      nodes[0].ask
+      expect(galera('pause', '--yes', '--timeout', '1s')).to match([2, /the turn of n1.test has begun/, String])
+      paused = following('pause', '--reason', 'audit', taken: -> { overview.to_s.include?('audit') }) do
+        nodes[0].report_run
+      end
+      expect(paused).to match([0, /^finished/, String])
+      expect(galera('status')[1]).to match(/2 waiting for a turn, paused$.*paused by localhost: audit/m)
+      expect(galera('resume', '--yes')).to match([0, /the pause ends.*^finished/m, String])
+      take_turn(nodes[1])
+    end
   end
 
   it 'keeps a turn through a restart of the orchestrator' do
@@ -79,7 +167,8 @@ RSpec.describe 'galera::rolling_group' do
   end
 
   { 'restart_failed' => { away: 'restarted' }, 'service_down' => { away: 'down' },
-    'service_unhealthy' => { away: 'unhealthy' }, 'restart_held' => { pending: true } }.each do |code, report|
+    'service_unhealthy' => { away: 'unhealthy' }, 'restart_held' => { pending: true },
+    'step_failed' => { away: 'restarted', failed: 'after' } }.each do |code, report|
     it "fires one alert for #{code}, and none that is about Galera" do
       nodes[0].check(**report)
       expect(alerts - ['RollingTurnHeld n1.test has']).to eq(["GaleraCheckWarning n1.test #{code}"])
@@ -110,7 +199,7 @@ RSpec.describe 'galera::rolling_group' do
   end
 
   it 'refuses the commands for Galera' do
-    [%w[stop --yes], %w[restart --yes], %w[doctor], %w[backup]].each do |words|
+    [%w[stop --yes], %w[restart --reboot --yes], %w[doctor], %w[backup]].each do |words|
       expect(galera(*words)).to match([1, '', /cluster_1 is a rolling group/])
     end
   end

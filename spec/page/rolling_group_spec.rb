@@ -21,6 +21,7 @@ RSpec.describe 'the page of a rolling group' do
     browser.driver.get("http://#{address}/")
     browser.see 'n1.test has the turn to restart etcd', '#planned-work'
     browser.see 'n2.test waits to restart etcd: n1.test must be back first', '#notices'
+    browser.see '1 of 2 nodes healthy, 1 waiting for a turn', '#cluster-sum'
     expect(browser.text('#members-section')).not_to match(/position|replication/i)
   end
 end

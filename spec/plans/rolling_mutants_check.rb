@@ -3,29 +3,58 @@
 require 'open3'
 require 'tmpdir'
 
-# Each mutant breaks one rule. It must fail the search that is named beside it, or else a test of group.test.yaml.
+# Each mutant breaks one rule. It must fail the search that is named beside it, or else one of the tests.
 RSpec.describe 'The tests of restarts in turns' do
   root = File.expand_path('../..', __dir__)
   mutants = {
     'turns' => {
-      'more than at_once get a turn' => ['$key).size < $at_once', '$key).size <= $at_once', 'reaches all three'],
-      'a turn does not count as away' => ['$node.has_turn or !$node.report', '!$node.report', 'reaches all three'],
-      'a failed restart ends the turn' => [' or $node.report.away } }', ' } }', 'fails or is skipped'],
-      'a node that has not reported is not away' => ['!$node.report or $node.report.away',
-                                                     "$node.dig('report', 'away')"],
-      'a node that has left stays' => ['else { $nodes - "${value}" }', 'else { $nodes }'],
-      'a node that has left keeps its place' => ['$line  = $line - "${value}"', '', 'leaves while'],
-      'a report that does not ask keeps the place' => ['{ $line - $key } elsif', '{ $line } elsif'],
-      'a late turn is passed on' => ['elsif $was.has_turn', 'elsif false'],
-      'the newest request goes first' => ['($line + $key).unique', '([$key] + $line).unique'],
-      'a run waits for a node that is stuck' => ['(stuck() - $key).size >= $at_once', 'false'],
-      'only one refusal is sent' => ["$line = $line - $key\n    $ -> ready", '$line = $line - $key'],
+      'more than at_once get a turn' => ['if $room > 0 or', 'if $room >= 0 or', 'reaches all three'],
+      'a turn does not count as away' => ["$away      = $away - $key + $key\n    $line ", '$line ', 'all three'],
+      'a failed restart ends the turn' => ['if $report.away { $away - $key + $key }', 'if false { $away }',
+                                           'fails or is skipped'],
+      'a node that has not reported is not away' => ["$away      = $away - $key + $key\n      $unst", '$unst'],
+      'a node that has left stays' => ['$nodes = $nodes - $key', '', 'leaves while'],
+      'a node that has left stays in the line' => ["\"${value}\"\n    $line = $line - $key", '"${value}"',
+                                                   'leaves while'],
+      'a report that does not ask stays in the line' => ['$place) } else { $line - $key }', '$place) } else { $line }'],
+      'a run that has given up stays in the line' => [' and $report.waits != false', '', 'have ended'],
+      'a node loses its place with its run' => ['$was.place.lest || { $last_place + 1 }', '$last_place + 1'],
+      'the newest request goes first' => ['return($line - $key + $key)', 'return([$key] + ($line - $key))'],
+      'a turn needs no acceptance' => ['accepted => is_old($node.report)', 'accepted => true', 'have ended'],
+      'an offer never expires' => ['when $offer != undef after 10s', 'when false', 'have ended'],
+      'an offer outlives its reason' => ['$offer.key == next_turn() and ', '$offer.key in $line and ', 'is down'],
+      'a run waits for a node that is stuck' => ['$stuck) >= $at_once', '$stuck) >= 9'],
+      'a node waits for itself' => ['{ $stuck.broken } else { 1 }', '{ $stuck.broken } else { 0 }'],
+      'corrections wait for each other' => ['{ $stuck.broken } else', '{ 1 } else'],
+      'a correction ignores all that are stuck' => ['{ $stuck.broken } else', '{ $stuck.all } else'],
+      'a failed command counts as a broken service' => [' and !$report.failed }', ' }', 'before or after'],
+      'only one refusal is sent' => ["{ !$gone[$key] }\n    $ -> ready", '{ !$gone[$key] }'],
       'the window is ignored' => ['!window_is_open() and', 'false and'],
-      'a correction waits for the window' => [" and !$nodes[$key].dig('report', 'away')", ''],
-      'an excluded node still counts' => ['{ !$node.excluded_by }', '{ $node }'],
-      'an excluded node keeps its place' => ['$line  = $line - $named.keys', ''],
+      'a correction waits for the window' => [' and !$is_correction', ''],
+      'a failed command needs no window' => [" and $node.report.failed != 'before'", ''],
+      'the next node does not wait for the pause' => [' - $resting', '', 'pauses between'],
+      'the pause between nodes never ends' => ['$resting - 1', '$resting', 'pauses between'],
+      'no pause follows a repair' => ["$was.dig('report', 'away') or ", ''],
+      'a pause follows an unused turn' => ['$was.has_turn and !$report.asks', '$was.has_turn'],
+      "an operator's pause is ignored" => ['elsif $paused', 'elsif false', 'pauses and resumes'],
+      "an operator's restart waits for the window" => [' and !$node.order {', ' {'],
+      "an operator's restart is repeated" => ["$is_done = $was.order == 'begun'", '$is_done = false'],
+      "an earlier restart counts as the operator's" => ["$was.order == 'begun'", '$was.has_turn'],
+      "a later run counts as the operator's restart" => [" and $report.run == $was.dig('report', 'run')", ''],
+      "a failed check counts as the operator's restart" => [" and $report.away in [undef, 'restarted']", ''],
+      "a failed command counts as the operator's restart" => [" and $report.failed != 'before'", ''],
+      'a cancelled restart happens' => ['$node.report.ordered and !$node.order', 'false'],
+      'a group has no limit' => ['$nodes.size < max_nodes()', 'true'],
       'a lost store gives turns' => ['last_loss() > $resumed_loss', 'false'],
-      'reports outlive a loss of the store' => ['$node + { report => undef }', '$node']
+      'reports outlive a loss of the store' => ['$away       = members().keys', '']
+    },
+    'commands' => {
+      'an excluded node still counts' => ['$away  = $away - $named.keys', ''],
+      'an excluded node stays in the line' => ['$line  = $line - $named.keys', ''],
+      'a forgotten node stays' => ['$nodes = $nodes - $named.keys', ''],
+      'an earlier end of a pause counts' => ["$paused.dig('timer') == $end.timer", 'true'],
+      'the end of a pause ends the doubt' => ["      $paused = undef\n      'the",
+                                              "      $paused = undef\n$resumed_loss = last_loss()\n'the"]
     },
     'service' => {
       'an answer to an earlier run counts' => ['where $answer.run == $done.run ', ''],
@@ -39,11 +68,15 @@ RSpec.describe 'The tests of restarts in turns' do
       'a skipped service restarts' => ['($done.failed + $done.skipped)', '$done.failed', 'service is down'],
       'a failed service restarts' => ['($done.failed + $done.skipped)', '$done.skipped'],
       'a service in noop restarts' => ['$now.noop or ', ''],
+      'a failed command is not reported' => [' or $now.failed', '', 'before or after'],
+      'a refused change restarts' => ['$now.refused =~ Array[String, 1]', 'false', 'refuses the change'],
+      'a service restarts before the one that it follows' => ['elsif $now.behind =~ Array[String, 1]', 'elsif false'],
+      'a run does not give up' => ['Timespan($wait - 2)', 'Timespan($wait + 2)'],
+      "an operator's restart passes all obstacles" => ['!$asks and may_ask($now, $done)', '!$asks'],
       'a node does not leave' => ['release(self)', '']
     },
     'group' => {
-      'a waiting node is not named' => ["if !$node.dig('report', 'pending') or $key in away()", 'if true',
-                                        'fails or is skipped']
+      'a waiting node is not named' => ['if !needs_turn($node) or is_away($node)', 'if true', 'fails or is skipped']
     }
   }
 
@@ -56,7 +89,7 @@ RSpec.describe 'The tests of restarts in turns' do
       raise "#{part}.plan does not have #{text}" unless File.read(plan).include?(text)
 
       File.write(plan, File.read(plan).sub(text) { instead })
-      words = world ? ['verify', 'searches.test.yaml', '--only', world] : %w[test group.test.yaml]
+      words = world ? ['verify', '.', '--only', world] : %w[test .]
       output, status = Open3.capture2e("#{root}/build/release/bin/planctl", *words, chdir: "#{copy}/spec/plans/rolling")
       status.exitstatus == 3 && !output.match?(/^FAILED/) ? output : status.exitstatus
     end

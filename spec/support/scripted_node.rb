@@ -16,19 +16,40 @@ class ScriptedNode < ScriptedMember
     exchange(kind: 'join', name: '', value: { cluster: ReusableDaemon::TITLE, host: @certname, service: 'etcd' })
   end
 
-  def check(away: nil, pending: false, asks: false)
+  def check(asks: false, **findings)
     @runs += 1
-    post('reports', { run: run, away: away, pending: pending, asks: asks })
+    report_run(asks: asks, **findings)
   end
 
-  def ask
-    check(pending: true, asks: true)
+  # It accepts an offer that comes at once.
+  def ask(**findings)
+    check(pending: true, asks: true, **findings)
+    accept
+  end
+
+  # The report of the run that has had the turn
+  def report_run(pending: false, asks: false, **findings)
+    post('reports', { run: run, pending: pending, asks: asks, waits: asks, **findings })
+  end
+
+  # All that an agent sends in its turn
+  def restart
+    publish(state: 'restarting')
+    report_run
+    publish(state: 'idle')
   end
 
   # 'granted', the refusal, or nil while its last run has no answer
   def answer
     exchange
+    accept
     last = @inbox['answers'].last
     last['refusal'] || 'granted' if last && last['run'] == run
+  end
+
+  private
+
+  def accept
+    post('acceptances', run) if @inbox.delete('offers')&.last == run
   end
 end

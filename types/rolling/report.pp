@@ -2,7 +2,8 @@
 #
 # `away` says why the service does not count as available: it is not running, it has not passed its health check since
 # its restart, or it has failed the check before its restart. `pending` means that a change waits for a restart. With
-# `asks`, the agent run `run` waits for a turn.
+# `asks`, the node wants a turn, and with `ordered` only for an operator's restart. `waits` says whether the agent run
+# `run` still waits for that turn; a node of 0.8.0 does not send it.
 #
 # `failed` names the command, `before_restart` or `after_restart`, at which the node's last turn has stopped.
 #
@@ -13,4 +14,6 @@ type Galera::Rolling::Report = Struct[{
   failed  => Optional[Enum['before', 'after']],
   pending => Boolean,
   asks    => Boolean,
+  waits   => Optional[Boolean],
+  ordered => Optional[Boolean],
 }]

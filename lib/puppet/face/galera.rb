@@ -187,6 +187,7 @@ Puppet::Face.define(:galera, '0.1.0') do
       all members restart in turn.
 
       In a galera::rolling_group, this takes the turn from a node that is gone, and lets the others restart without it.
+      With --forget, the node also disappears from the status.
 
       Exit codes: 0 if the decision was accepted or only shown, 1 if it was refused.
     TEXT

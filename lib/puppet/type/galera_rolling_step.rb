@@ -25,6 +25,10 @@ Puppet::Type.newtype(:galera_rolling_step) do
     desc 'The id of the agent run that may act. In any other run the resource does nothing.'
   end
 
+  newparam(:force) do
+    desc 'With `true`, the step `restart` restarts the service although no change is pending.'
+  end
+
   newproperty(:step) do
     desc '`check` repeats a health check that has failed before. `restart` makes a pending restart.'
     newvalue(:check)
@@ -34,7 +38,7 @@ Puppet::Type.newtype(:galera_rolling_step) do
       return should unless resource.current?
 
       resource.check if should == :check
-      should == :restart && resource.restarts.findings.values_at('pending', 'running').all? ? :pending : should
+      should == :restart && resource.due? ? :pending : should
     end
 
     def change_to_s(_current, _desired)
@@ -45,6 +49,11 @@ Puppet::Type.newtype(:galera_rolling_step) do
   # A plan requests again what a killed run has left unfinished. The turn was valid only in that run.
   def current?
     self[:run] == PuppetX::Plan::RunId.of(catalog)
+  end
+
+  def due?
+    findings = restarts.findings
+    findings['running'] && (findings['pending'] || self[:force] == true)
   end
 
   def check

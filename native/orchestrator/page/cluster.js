@@ -2,7 +2,7 @@
 
 import { backupRow, replicaRow } from './backups.js';
 import { byId, element, foreign, show } from './dom.js';
-import { cell, firstStep, headline, isPlanned, members, notices, past, plannedWork, problems, sign, todo } from './parts.js';
+import { cell, firstStep, headline, isGroup, isPlanned, members, notices, past, plannedWork, problems, sign, todo } from './parts.js';
 
 /** @typedef {import('./feed.js').Cluster} Cluster */
 /** @typedef {import('./feed.js').Member} Member */
@@ -34,7 +34,7 @@ export function showCluster(cluster) {
   showSection('planned', 'planned-work', plannedWork(cluster));
   showSection('noticed', 'notices', notices(cluster));
   showSection('members-section', 'members', cluster.members.map((one) => row(one, cluster)));
-  byId('members-section').classList.toggle('of-a-group', cluster.members.some((one) => one.turn));
+  byId('members-section').classList.toggle('of-a-group', isGroup(cluster));
   showSection('replicas-section', 'replicas', (cluster.replicas ?? []).map(replicaRow));
   showSection('backups-section', 'backups', cluster.backups.map(backupRow));
   showSection('decided', 'decisions', cluster.decisions.map((one) => element('li', {},

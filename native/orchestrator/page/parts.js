@@ -286,7 +286,25 @@ export function members(cluster) {
 }
 
 /** @param {Cluster} cluster */
+export function isGroup(cluster) {
+  return cluster.members.some((one) => one.turn);
+}
+
+/**
+ * A node of a rolling group has a row for each of its services.
+ * @param {Cluster} cluster
+ */
+function countNodes(cluster) {
+  const rows = cluster.members.filter((one) => one.state !== 'excluded');
+  const nodes = (/** @type {Member[]} */ some) => new Set(some.map((one) => one.certname)).size;
+  const all = nodes(rows), ill = nodes(rows.filter((one) => one.health !== 'healthy')), waiting = nodes(rows.filter((one) => one.turn === 'waits'));
+  const total = all === 1 ? '1 node' : `${all} nodes`;
+  return `${ill > 0 ? `${all - ill} of ${total} healthy` : total}${waiting > 0 ? `, ${waiting} waiting for a turn` : ''}`;
+}
+
+/** @param {Cluster} cluster */
 function count(cluster) {
+  if (isGroup(cluster)) return countNodes(cluster);
   const unproven = cluster.problems.filter((one) => one.health === 'unknown').map((one) => one.member);
   const serving = cluster.members.filter((one) => one.health === 'healthy');
   const healthy = serving.filter((one) => !unproven.includes(one.certname)).length;

@@ -29,7 +29,7 @@ std::string_view worse(std::string_view one, std::string_view other) {
 // How long a member has not been heard.
 class Hearing {
  public:
-  Hearing(const Conversation& of, Instant now, std::chrono::milliseconds report_age) : of_(of) {
+  Hearing(const Conversation& of, Instant now, std::chrono::milliseconds report_age) : of_(of), cutoff_(now - report_age) {
     const Instant spoke = of.note ? of.note->last_exchange : Instant{};
     const Instant seen = of.sighting ? of.sighting->heard : Instant{};
     last_ = std::max(spoke, seen);
@@ -50,6 +50,7 @@ class Hearing {
 
   [[nodiscard]] boost::json::object about() const {
     boost::json::object all{{"ever", ever()}, {"recent", recent_}, {"steady", steady_}, {"seen", sees_ ? boost::json::value(of_.sighting->seen) : nullptr}};
+    if (!ever()) all["cutoff_ms"] = milliseconds(cutoff_);   // for a plan that has stored the time of an earlier report
     if (!sees_ || !of_.sighting->has_rival) return all;
     const auto [first, second] = std::ranges::minmax(*of_.sighting, *of_.other_sighting, {}, &Sighting::address);
     auto& machines = all["machines"].emplace_array();
@@ -59,7 +60,7 @@ class Hearing {
 
  private:
   const Conversation& of_;
-  Instant last_{};
+  Instant cutoff_, last_{};
   bool watched_ = false, recent_ = false, sees_ = false, steady_ = false;
 };
 
@@ -154,7 +155,7 @@ boost::json::object member(const Conversation* known, const boost::json::object&
   json["certname"] = known->row().key.certname;
   json["resource"] = known->row().key.resource;
   if (known->note) json["plan"] = known->note->plan;
-  json["heard_ms"] = hearing.last_ms();
+  if (hearing.ever()) json["heard_ms"] = hearing.last_ms();
   json["watched"] = hearing.watched();
   if (const auto* seen = hearing.seen(); seen != nullptr && seen->contains("agent")) json["agent"] = seen->at("agent");
   if (json["health"].is_null()) {     // the plan has no overview
@@ -206,15 +207,24 @@ void promote_due_notices(boost::json::object& answer, Instant now) {
   *given = std::move(rest);
 }
 
-// What the plan has for this member's watcher
-boost::json::object verdicts_for(const ConversationKey& key, const boost::json::value& answer) {
-  if (!answer.is_object()) return {};
+using Verdicts = std::map<std::pair<std::string, std::string>, boost::json::object>;   // by certname and resource
+
+// What the plan has for the members' watchers
+Verdicts verdicts_of(const boost::json::value& answer) {
+  Verdicts all;
+  if (!answer.is_object()) return all;
   for (const auto& one : answer.at("members").as_array()) {
+    const auto* found = one.as_object().if_contains("verdicts");
+    if (found == nullptr || !found->is_object()) continue;
     const auto& named = one.at("member");
-    if (named.at("certname").as_string() != key.certname || named.at("resource").as_string() != key.resource) continue;
-    if (const auto* found = one.as_object().if_contains("verdicts"); found != nullptr && found->is_object()) return found->get_object();
+    all.try_emplace({named.at("certname").as_string().c_str(), named.at("resource").as_string().c_str()}, found->get_object());
   }
-  return {};
+  return all;
+}
+
+boost::json::object verdicts_for(const ConversationKey& key, const Verdicts& all) {
+  const auto found = all.find({key.certname, key.resource});
+  return found == all.end() ? boost::json::object() : found->second;
 }
 
 boost::json::array notices(const boost::json::value& answer, std::string_view name, Instant now) {
@@ -279,7 +289,7 @@ std::optional<boost::json::value> Service::call(const Watched& watched, bool ove
   if (process != state_->processes.end() && process->second.engine && process->second.view.answer.is_object()) {
     const Told last{boost::json::object{{"health", process->second.view.answer.at("health")}}, true};
     reply["health"] = State::health_of(process->second, last, "");
-    if (auto verdicts = verdicts_for(watched.key, process->second.view.answer); !verdicts.empty()) reply["verdicts"] = std::move(verdicts);
+    if (auto verdicts = verdicts_for(watched.key, verdicts_of(process->second.view.answer)); !verdicts.empty()) reply["verdicts"] = std::move(verdicts);
   }
   return reply;
 }
@@ -385,11 +395,12 @@ bool Service::State::review(Process& process, Instant now, Reviewed& result) {
     const auto& run = one.at("run");
     if (run.is_string()) reasons[{one.at("member").at("certname").as_string().c_str(), one.at("member").at("resource").as_string().c_str()}] = run.get_string().c_str();
   }
+  const Verdicts verdicts = verdicts_of(answer), former_verdicts = verdicts_of(process.view.answer);
   for (const auto* member : all) {
     Conversation& conversation = conversations.at(member->row().key);
     const auto found = reasons.find({member->row().key.certname, member->row().key.resource});
     const std::string reason = found == reasons.end() ? "" : found->second;
-    const bool same_verdicts = verdicts_for(member->row().key, answer) == verdicts_for(member->row().key, process.view.answer);
+    const bool same_verdicts = verdicts_for(member->row().key, verdicts) == verdicts_for(member->row().key, former_verdicts);
     if (reason == conversation.call.reason && same_verdicts) continue;
     conversation.call = {reason, conversation.call.number + 1};
     result.called.push_back(member->row().key);
@@ -435,6 +446,7 @@ boost::json::value Service::overview(std::string_view title, Instant now, std::c
   }
   // A plan that does not name a member has not made it one yet.
   const boost::json::object unnamed = told.by_plan ? boost::json::object{{"health", "unknown"}} : boost::json::object{};
+  if (const auto* complete = answer.as_object().if_contains("complete"); complete != nullptr && *complete == true) known.clear();
   for (const auto& [_, conversation] : known) {
     if (is_replaced(conversation->row().key, answer)) continue;
     members.push_back(member(conversation, unnamed, now, report_age));

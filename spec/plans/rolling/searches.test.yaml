@@ -3,22 +3,22 @@
 plan: galera::rolling::judged_group
 files: [judged_group.plan, fake_service.plan, ../../../plans/rolling/group.plan, ../../../plans/rolling/service.plan]
 members:
-  a: { plan: galera::rolling::fake_service, set: { host: a, service: web, release: 2 } }
-  b: { plan: galera::rolling::fake_service, set: { host: b, service: web, release: 2 } }
-  c: { plan: galera::rolling::fake_service, set: { host: c, service: web } }
+  a: { plan: galera::rolling::patient_service, set: { host: a, service: web, release: 2 } }
+  b: { plan: galera::rolling::patient_service, set: { host: b, service: web, release: 2 } }
+  c: { plan: galera::rolling::patient_service, set: { host: c, service: web } }
 resources: { Galera_rolling_step: changed }
 
 worlds:
   a change reaches all three:
     run_to_completion: true
     runs: [{ run: c, set: { release: 2 } }]
-    always: &safe restarting().size <= $at_once
+    always: &safe restarting().size <= $at_once and knows_who_is_away()
     ends: 'true'
     finally:
       galera::rolling::judged_group[0]: entries().empty
-      galera::rolling::fake_service[a]: &served started_with() == $release
-      galera::rolling::fake_service[b]: *served
-      galera::rolling::fake_service[c]: *served
+      galera::rolling::patient_service[a]: &served started_with() == $release
+      galera::rolling::patient_service[b]: *served
+      galera::rolling::patient_service[c]: *served
 
   two at once:
     run_to_completion: true
@@ -27,8 +27,8 @@ worlds:
     always: *safe
     ends: 'true'
     finally:
-      galera::rolling::fake_service[a]: *served
-      galera::rolling::fake_service[c]: *served
+      galera::rolling::patient_service[a]: *served
+      galera::rolling::patient_service[c]: *served
 
   a node leaves while it waits or has the turn:
     run_to_completion: true
@@ -38,7 +38,7 @@ worlds:
     ends: 'true'
     finally:
       galera::rolling::judged_group[0]: &named names_each_wish() and has_no_idle_turn()
-      galera::rolling::fake_service[b]: &reported $sent and $report.pending == (started_with() != $release)
+      galera::rolling::patient_service[b]: &reported $sent and $report.pending == (started_with() != $release)
 
   a node is reinstalled while it waits or has the turn:
     run_to_completion: true
@@ -48,8 +48,8 @@ worlds:
     ends: 'true'
     finally: &accounted
       galera::rolling::judged_group[0]: *named
-      galera::rolling::fake_service[a]: *reported
-      galera::rolling::fake_service[b]: *reported
+      galera::rolling::patient_service[a]: *reported
+      galera::rolling::patient_service[b]: *reported
 
   a second change arrives during a turn:
     run_to_completion: true
@@ -76,7 +76,7 @@ worlds:
       - { run: a, set: { running: false } }
     always:
       galera::rolling::judged_group[0]: *safe
-      galera::rolling::fake_service[c]: started_with() == 1
+      galera::rolling::patient_service[c]: started_with() == 1
     ends: 'true'
     finally: *accounted
 
@@ -85,7 +85,7 @@ worlds:
     resources: { a: { 'Galera_rolling_step[restart web]': skipped } }
     may_send: [{ exclusions: a }]
     may_run: [{ run: a }]
-    always: (restarting() - 'a').size <= $at_once and members().filter |$_, $node| { $node.has_turn }.size <= $at_once
+    always: (restarting() - 'a').size <= $at_once and holders().size <= $at_once
     ends: 'true'
     finally:
       galera::rolling::judged_group[0]: *named

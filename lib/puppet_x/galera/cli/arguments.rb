@@ -9,7 +9,7 @@ module PuppetX
     module Cli
       # Turns what an operator has typed into the exact arguments and options of an action.
       class Arguments
-        FOR_GROUPS = %i[status members history exclude resume].freeze
+        FOR_GROUPS = %i[status members history exclude restart pause resume].freeze
 
         def initialize(usage, words, options)
           @usage = usage

@@ -5,6 +5,7 @@ require_relative '../../plan/cli/operator'
 require_relative '../../plan/shared/table'
 require_relative '../../plan/cli/written_down'
 require_relative 'backup_status'
+require_relative 'group_status'
 require_relative 'health'
 require_relative 'last_run'
 require_relative 'local_status'
@@ -86,10 +87,14 @@ module PuppetX
         waits_for = local && (problems.empty? || notices.any?) ? [] : written['waits_for']
         member = written.slice('certname', 'resource', 'plan', 'seen')
                         .merge('role' => nil, 'state' => local ? local.state : written['states'].join(', '),
-                               'writer' => local&.writer)
+                               'writer' => local&.writer, **rolling_service(written))
         { 'cluster' => written['variables']['cluster'], 'state' => nil, 'size' => nil, 'notices' => notices,
           'members' => [member], 'backups' => [], 'decisions' => [], 'paused' => notices.any?,
           **verdict(written, waits_for, problems) }
+      end
+
+      def rolling_service(written)
+        written['plan'] == Cli::LastRun::ROLLING_SERVICE ? written['variables'].slice('service') : {}
       end
 
       def pause_notices(variables)
@@ -119,6 +124,7 @@ module PuppetX
 
       HEADING = %w[MEMBER RESOURCE ROLE PLAN STATE SEEN].freeze
       MEMBERS_HEADING = %w[CLUSTER MEMBER ROLE STATE POSITION SEEN].freeze
+      NODES_HEADING = %w[CLUSTER MEMBER SERVICE STATE SEEN].freeze
       REPLICATION_HEADING = %w[LAG RECV-Q SEND-Q PAUSED].freeze
       # The states of galera::cluster. Two are left out: the health says whether such a cluster is running now.
       STATES = { 'unborn' => 'new', 'granted' => 'bootstrap granted', 'armed' => 'bootstrapping', 'born' => nil,
@@ -128,12 +134,12 @@ module PuppetX
       def members_table(members)
         return 'no members are known' if members.empty?
 
-        keys = MEMBERS_HEADING.map(&:downcase)
+        heading = Cli::GroupStatus.group?(members) ? NODES_HEADING : MEMBERS_HEADING
         rows = members.map do |member|
           position = member['old_position'] ? "#{member['position']} (old)" : member['position']
-          member.merge('member' => member['certname'], 'position' => position).values_at(*keys)
+          member.merge('member' => member['certname'], 'position' => position).values_at(*heading.map(&:downcase))
         end
-        Plan::Table.lines([MEMBERS_HEADING, *rows]).join("\n")
+        Plan::Table.lines([heading, *rows]).join("\n")
       end
 
       def text(status)
@@ -151,6 +157,7 @@ module PuppetX
 
       def count_of(cluster)
         members, size, health = cluster.values_at('members', 'size', 'health')
+        return Cli::GroupStatus.count(members) if Cli::GroupStatus.group?(members)
         return "#{size || members.size} members" if size.nil? || health == 'stopped'
 
         present = members.select { |member| member['role'] }.then { |cast| cast.empty? ? members : cast }
@@ -209,6 +216,8 @@ module PuppetX
 
       # The columns about replication come last, and only if some watcher measures it.
       def rows_of(members)
+        return Cli::GroupStatus.table(members) if Cli::GroupStatus.group?(members)
+
         rows = members.map { |member| member.values_at('certname', 'resource', 'role', 'plan', 'state', 'seen') }
         return [HEADING, *rows] if members.none? { |member| member['replication'] }
 

@@ -2,6 +2,7 @@
 
 require 'time'
 require_relative 'cluster_status'
+require_relative 'group_restart'
 require_relative 'operator_errors'
 require_relative 'operator_word'
 require_relative 'progress'
@@ -47,7 +48,7 @@ module PuppetX
         request = { 'task' => task, 'member' => member, **terms_of_stop(consent) }
         writer = rows.find { |row| row['writer'] == 'writer' }
         request['writer'] = writer['certname'] if writer
-        submit('restart_requests', member, request) { follow_restarts(task) }
+        submit('restart_requests', member, request) { follow_restarts(task, member) }
       end
 
       def cancel_restart
@@ -113,7 +114,7 @@ module PuppetX
       end
 
       def wait_for_all(&condition)
-        wait { |overview| overview['members'].select { |row| row['role'] }.all?(&condition) }
+        wait { |overview| overview['members'].select { |row| row['role'] || row['turn'] }.all?(&condition) }
       end
 
       def wait_for_member(name)
@@ -127,9 +128,15 @@ module PuppetX
         overview unless state.call(overview) == 'done'
       end
 
+      def follow_restarts(task, member)
+        overview = @api.overviews(@cluster, 1).first
+        return follow_members(task, remaining(overview, task)) unless Cli::GroupStatus.group?(overview['members'])
+
+        Cli::GroupRestart.new(@progress, @patience, member).follow(overview)
+      end
+
       # Returns early if a member has failed or is late, or if somebody has ended the restart.
-      def follow_restarts(task)
-        left = remaining(@api.overviews(@cluster, 1).first, task)
+      def follow_members(task, left)
         until left.empty?
           current, *later = left
           @progress.say("#{task} of #{current}#{", then #{later.join(', ')}" if later.any?}")

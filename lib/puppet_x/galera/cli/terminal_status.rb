@@ -10,7 +10,7 @@ module PuppetX
       # The entries and members of one cluster of ClusterStatus, for a person at a terminal. Scripts get another text.
       class TerminalStatus
         SEVERITIES = %w[critical warning info].freeze
-        HEADING = %w[MEMBER ADDRESS STATE WRITER MARIADB POSITION SEEN LAG RECV-Q SEND-Q PAUSED].freeze
+        HEADING = %w[MEMBER SERVICE ADDRESS STATE WRITER MARIADB POSITION SEEN LAG RECV-Q SEND-Q PAUSED].freeze
         WRITER = { 'writer' => 'yes', 'leaving' => 'handing over' }.freeze
 
         def initialize(cluster, now: Time.now)
@@ -102,7 +102,7 @@ module PuppetX
           lag, received, unsent, paused = member['replication'].to_h.values_at('lag_seconds', 'recv_queue',
                                                                                'send_queue', 'paused_percent')
           age = member['seen'] && "#{Health.span(@now - Time.iso8601(member['seen']))} ago"
-          [*member.values_at('certname', 'address', 'state'), WRITER[member['writer']], member['release'],
+          [*member.values_at('certname', 'service', 'address', 'state'), WRITER[member['writer']], member['release'],
            position(member), age, lag && "#{lag} s", received, unsent, paused && "#{paused}%"]
         end
 

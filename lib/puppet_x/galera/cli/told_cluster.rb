@@ -31,7 +31,8 @@ module PuppetX
 
       def member(told)
         told.slice('certname', 'resource', 'role', 'plan', 'state', 'position', 'old_position', 'replication', 'run',
-                   'planned', 'run_obstacle', 'health', 'writer', 'proxies', 'address', 'release', 'duties', 'turn')
+                   'planned', 'run_obstacle', 'health', 'writer', 'proxies', 'address', 'release', 'duties', 'turn',
+                   'service', 'order')
             .merge('seen' => time(told['heard_ms'])&.iso8601)
       end
 

@@ -11,6 +11,8 @@ Puppet::Face.define(:galera, '0.1.0') do
       them, not even after an outage. The command waits until all members have confirmed that. Repeat it to change the
       reason or the end. Status, health checks and backups go on; commands that change the cluster are refused.
 
+      A galera::rolling_group gives no more turns, and the command waits for the end of those that have begun.
+
       Exit codes: 0 if all members have confirmed or the pause was only shown, 1 if it was refused, 2 if a member has
       not confirmed in time. The cluster is paused then, too.
     TEXT

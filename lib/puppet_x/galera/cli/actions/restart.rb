@@ -12,6 +12,9 @@ Puppet::Face.define(:galera, '0.1.0') do
       and the others can take over each member's duties.
       The writer goes last.
 
+      The nodes of a galera::rolling_group restart their service in their next agent runs, in turns and also outside
+      the window.
+
       Exit codes: 0 if the work has finished or was only shown, 1 if it was refused, 2 if a member has failed or is not
       back in time. Interrupting the command does not cancel the work; --cancel does.
     TEXT

@@ -10,7 +10,7 @@ Puppet::Face.define(:galera, '0.1.0') do
       All members check their servers again, and the cluster decides from these reports alone. Stopped servers are
       started, and changes that have waited are made. The command returns when all members have reported.
 
-      A galera::rolling_group gives turns again after the orchestrator's store has lost data.
+      A galera::rolling_group gives turns again: after a pause, or after the orchestrator's store has lost data.
 
       Exit codes: 0 if they have or the end was only shown, 1 after an error, 2 if a member has not reported in time.
     TEXT
