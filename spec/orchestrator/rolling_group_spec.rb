@@ -77,6 +77,8 @@ RSpec.describe 'galera::rolling_group' do
     expect(galera('exclude', 'n2', '--forget', '--yes')).to match([0, /forgets n2.test/, String])
     expect(overview).to include('health' => 'healthy', 'members' => [include('certname' => 'n3.test')],
                                 'decisions' => [])
+    nodes[2].leave
+    expect(galera('status')[1]).to start_with("cluster_1: healthy, 0 nodes\n")
   end
 
   it 'counts nodes, and shows only the columns that a service has' do

@@ -287,7 +287,7 @@ export function members(cluster) {
 
 /** @param {Cluster} cluster */
 export function isGroup(cluster) {
-  return cluster.members.some((one) => one.turn);
+  return cluster.plan === 'galera::rolling::group';
 }
 
 /**

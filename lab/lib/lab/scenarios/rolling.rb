@@ -153,7 +153,7 @@ Lab::Scenario.define 'rolling-etcd', 'etcd keeps its quorum through changes, a b
     declare_etcd('1000')
     server.apply_own_catalog
     expect_ok run_nodes
-    expect_group_status 'etcd', /^etcd: healthy, 3 of 3 members/
+    expect_group_status 'etcd', /^etcd: healthy, 3 nodes/
 
     note 'a change reaches all nodes at the same moment'
     declare_etcd('2000')
@@ -205,7 +205,7 @@ Lab::Scenario.define 'rolling-defaults', 'nginx without a health command: tags, 
     expect_group_status 'web', /db1.* does not ask for a turn/
     declare_nginx('# 2b', title: 'web server')
     expect_restarts('nginx', cluster.members.map(&:name)) { expect_ok run_nodes }
-    expect_group_status 'web', /^web: healthy, 3 of 3 members/
+    expect_group_status 'web', /^web: healthy, 3 nodes/
 
     note 'a node with a bad setting is gone for good'
     declare_nginx('no such directive;')
@@ -217,6 +217,6 @@ Lab::Scenario.define 'rolling-defaults', 'nginx without a health command: tags, 
 
     declare_nginx('# 4', 'ensure => absent')
     expect_restarts('nginx', [first, second, third].map(&:name)) { expect_ok run_nodes }
-    expect_group_status 'web', /^web: healthy, 0 of 0 members/
+    expect_group_status 'web', /^web: healthy, 0 nodes/
   end
 end

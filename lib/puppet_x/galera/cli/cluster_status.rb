@@ -9,6 +9,7 @@ require_relative 'group_status'
 require_relative 'health'
 require_relative 'last_run'
 require_relative 'local_status'
+require_relative 'names'
 require_relative 'replica_status'
 require_relative 'terminal_status'
 require_relative 'told_cluster'
@@ -157,7 +158,7 @@ module PuppetX
 
       def count_of(cluster)
         members, size, health = cluster.values_at('members', 'size', 'health')
-        return Cli::GroupStatus.count(members) if Cli::GroupStatus.group?(members)
+        return Cli::GroupStatus.count(members) if cluster['plan'] == Cli::Names::ROLLING_GROUP
         return "#{size || members.size} members" if size.nil? || health == 'stopped'
 
         present = members.select { |member| member['role'] }.then { |cast| cast.empty? ? members : cast }

@@ -9,6 +9,7 @@ module PuppetX
     # One cluster as its orchestrator tells it (docs/orchestrator.openapi.yaml, Overview), in the words of `status`. The
     # orchestrator has judged how it is.
     class ToldCluster
+      COPIED = %w[cluster plan health state size paused decisions replicas standbys step].freeze
       ENTRY = %w[code severity cause health member text detail for risk next].freeze
 
       def initialize(overview, now: Time.now)
@@ -18,7 +19,7 @@ module PuppetX
 
       # One of the `clusters` of ClusterStatus.
       def to_h
-        @overview.slice('cluster', 'health', 'state', 'size', 'paused', 'decisions', 'replicas', 'standbys', 'step')
+        @overview.slice(*COPIED)
                  .merge('waits_for' => @overview['waits'].map { |wait| wait['text'] },
                         'doubts' => @overview['problems'].map { |problem| doubt(problem) },
                         **@overview.slice('problems', 'waits', 'notices', 'accepted')
