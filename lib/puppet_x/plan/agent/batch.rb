@@ -68,9 +68,11 @@ module PuppetX
         made.each { |entry| @earlier[entry.reference] = entry.resource }
       end
 
-      # A batch is evaluated in one go (see Opening).
+      # A resource that waits for long does so after its evaluation, in `plan_continue`, so that the other processes of
+      # the run can act between two calls. That method returns within a moment, and is true while there is more to do.
       def going_on?
-        false
+        @working ||= made.map(&:resource).select { |resource| resource.respond_to?(:plan_continue) }
+        @working.keep_if { |resource| continue(resource) }.any?
       end
 
       # All were evaluated: what is notified outside of the batch is refreshed now. What could not be evaluated is told
@@ -94,6 +96,14 @@ module PuppetX
 
       def catalog
         @traversal.catalog
+      end
+
+      def continue(resource)
+        resource.plan_continue
+      rescue StandardError => e
+        resource.log_exception(e)
+        @traversal.blame(resource, e.message)
+        false
       end
 
       def made

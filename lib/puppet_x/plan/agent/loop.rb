@@ -52,11 +52,16 @@ module PuppetX
       end
 
       # False once before each step while something was not evaluated: that lets what waits for a provider go first.
+      # Puppet returns to a deferred loop only when nothing else is ready, so a loop that requeues itself defers, too.
       def ready?
-        return true if over? || @deferred || !traversal.pending?
+        return true if over? || @deferred || !(traversal.pending? || others.any?(&:deferred?))
 
         @deferred = true
         false
+      end
+
+      def deferred?
+        @deferred
       end
 
       def step
@@ -105,9 +110,19 @@ module PuppetX
 
       # What the plan let go is under way; or the host itself waits for a word of another process.
       def put_off?
-        return @batch.going_on? if @batch
+        return batch_going_on? if @batch
 
         @phase == :catalog && traversal.status(@host).nil? && begins?
+      end
+
+      # While a resource of this plan waits, the other processes wait, too.
+      def batch_going_on?
+        before = @clock.call
+        return false unless @batch.going_on?
+
+        seconds = [@clock.call - before, SLICE].min
+        others.each { |loop| loop.spend(seconds) }
+        true
       end
 
       def gates
