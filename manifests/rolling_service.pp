@@ -1,8 +1,8 @@
 # @summary Lets a service of the catalog restart in turns with those of other nodes.
 #
 # The class that declares the service stays unchanged, and needs no relationship with this resource. Puppet still
-# starts and enables the service. When something notifies it, the node records that, asks its `galera::rolling_group`
-# for a turn after the catalog, and restarts the service then.
+# starts and enables the service. When something notifies it, or Debian upgrades its package, the node records that,
+# asks its `galera::rolling_group` for a turn after the catalog, and restarts the service then.
 #
 # @example
 #   include etcd
@@ -23,8 +23,16 @@
 #   A shell command that runs as root. It must pass before the restart, and after it before the next node gets its turn.
 #   If it is `Sensitive`, its output is not logged. Default: the service stays running for five seconds.
 # @param health_timeout
-#   How long a run repeats that check after a restart, in seconds or with a unit. Then the run fails, and the node
-#   keeps its turn. Later runs check again, without another restart.
+#   How long a run repeats that check after a restart, in seconds up to 3600 or with a unit. Then the run fails, and the
+#   node keeps its turn. Later runs check once, without another restart. One check may take as long, and at least 30 seconds.
+# @param before_restart
+#   A shell command that runs as root in the turn, before the restart, to drain the node or to validate its settings. If
+#   it fails, the service does not restart, the node keeps its turn, and the next run tries again.
+# @param after_restart
+#   A shell command that runs as root once the restarted service is healthy, for example to undo the drain. If it fails,
+#   the node keeps its turn, and the next run repeats it.
+# @param command_timeout
+#   The time after which either command is killed and has failed, in seconds up to 3600 or with a unit.
 # @param wait
 #   How long a run waits for its turn, in seconds or with a unit: 10 seconds to an hour. A later turn waits
 #   for the node's next agent run.
@@ -37,6 +45,9 @@ define galera::rolling_service (
   Enum['present', 'absent']                          $ensure           = 'present',
   Optional[Variant[String[1], Sensitive[String[1]]]] $health_command   = undef,
   Variant[Integer[1], String]                        $health_timeout   = '5m',
+  Optional[Variant[String[1], Sensitive[String[1]]]] $before_restart   = undef,
+  Optional[Variant[String[1], Sensitive[String[1]]]] $after_restart    = undef,
+  Variant[Integer[1], String]                        $command_timeout  = '5m',
   Variant[Integer[0, 3600], String]                  $wait             = '2m',
   Optional[Variant[String, Array]]                   $orchestrator_url = galera::site('orchestrator_url'),
 ) {
@@ -52,7 +63,17 @@ define galera::rolling_service (
   galera_rolling_service { $service:
     ensure         => $ensure,
     health_command => $health_command,
-    health_timeout => galera::checked('timeout', 'health_timeout'),
+    health_timeout => galera::checked('turn_timeout', 'health_timeout'),
+  }
+
+  $command_seconds = galera::checked('turn_timeout', 'command_timeout')
+
+  if $before_restart or $after_restart {
+    galera_rolling_commands { $service:
+      before_restart => $before_restart,
+      after_restart  => $after_restart,
+      timeout        => $command_seconds,
+    }
   }
 
   # A service that cannot start must be reported, also if this resource requires its class.
@@ -61,6 +82,7 @@ define galera::rolling_service (
     plan             => 'galera::rolling::service',
     bundle           => galera::plan_bundle('galera::rolling::service'),
     parameters       => { 'cluster' => $group, 'host' => $trusted['certname'], 'service' => $service, 'wait' => $seconds },
+    named_by         => ['service'],
     cluster          => $group,
     admission        => galera::admission($group, $process),
     formerly         => galera::former_admissions($group, $process),

@@ -16,6 +16,16 @@ RSpec.describe 'galera::rolling_service' do
       .to contain_exactly('Galera::Rolling_service', 'Galera_rolling_service', 'Plan_process')
   end
 
+  it 'declares the commands around the restart' do
+    params.merge!(before_restart: 'drain', command_timeout: '2h')
+    is_expected.to contain_galera_rolling_commands('etcd').with(before_restart: 'drain', timeout: 7200)
+  end
+
+  it 'refuses the five hours that YAML makes of 5:00' do
+    params.merge!(YAML.safe_load('health_timeout: 5:00').transform_keys(&:to_sym))
+    is_expected.to compile.and_raise_error(/health_timeout must be up to 3600 seconds.*YAML reads 5:00 as hours/)
+  end
+
   it 'refuses a wait in which no answer could come' do
     params[:wait] = 0
     is_expected.to compile.and_raise_error(/wait must be at least 10 seconds/)

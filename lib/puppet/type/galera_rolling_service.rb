@@ -45,16 +45,39 @@ Puppet::Type.newtype(:galera_rolling_service) do
     check_service
     @watch = PuppetX::Plan::Traversal::Watch.new(catalog)
     @installing = installing?
-    postpone_refreshes unless @installing
+    return if @installing
+
+    postpone_refreshes
+    observe_execs
+    hold_package_restarts
   end
 
   # Called by the plan's check, after all resources of the catalog
-  def after_catalog
-    traversal = @watch.traversal
-    restarts.postpone if traversal.missed_refresh?(service_resource)
+  def check
     status = traversal.status(service_resource)
-    installing = @installing && (status.nil? || status.skipped || !service.running?)
-    record.update(installing: installing) unless record.exist? && record.installing? == installing
+    applied = !status.nil? && !status.skipped
+    pending.add if traversal.missed_refresh?(service_resource)
+    note_installation(applied)
+    restarts.check(start_by_puppet(status))
+    restarts.repeat_refused if applied && !service.noop?
+  end
+
+  # Like Puppet, it then refreshes the rolling services that subscribe to this one.
+  def restart(force:)
+    pending.force if force
+    subscribers = others.select { |other| traversal.notifies?(service_resource, other.service_resource) }
+    restarts.restart { subscribers.reject { |other| other.service.noop? }.each { |other| other.pending.add } }
+  end
+
+  # Waits until the rolling services that come first have had their chance in this run.
+  def follow
+    require_relative '../../puppet_x/galera/rolling/task'
+    first = behind
+    PuppetX::Galera::Rolling::Task.wait_until(Float::INFINITY) { first.none?(&:plan_running?) }
+  end
+
+  def findings
+    restarts.findings.merge('behind' => behind.map { |other| other.service.ref })
   end
 
   def record
@@ -67,17 +90,45 @@ Puppet::Type.newtype(:galera_rolling_service) do
     PuppetX::Galera::Rolling::Service.new(service_resource)
   end
 
-  def restarts
-    require_relative '../../puppet_x/galera/rolling/health'
-    require_relative '../../puppet_x/galera/rolling/restarts'
-    health = PuppetX::Galera::Rolling::Health.new(service, self[:health_command], quiet: @secret_command)
-    PuppetX::Galera::Rolling::Restarts.new(service, record, health, timeout: self[:health_timeout])
+  def pending
+    require_relative '../../puppet_x/galera/rolling/pending'
+    PuppetX::Galera::Rolling::Pending.new(service, record, execs, packages)
   end
 
   def give_back
-    pending = service_resource ? restarts.pending? : record.pending?
-    warning("a change still waits for a restart of #{self[:service]}: restart it yourself") if pending
+    waits = service_resource ? pending.any? : record.pending?
+    warning("a change still waits for a restart of #{self[:service]}: restart it yourself") if waits
+    warning("#{self[:service]} is in an unfinished turn: run its after_restart yourself") if record.step
+    packages.release
     record.remove
+  end
+
+  # The block refreshes +exec+. If that fails, Puppet drops the refresh that the exec would have passed on.
+  def observe(exec, &refresh)
+    return yield unless traversal.before?(exec, service_resource)
+
+    files = traversal.notifiers(exec).select { |one| one.type == :file }
+    begin
+      execs.observe(exec, files.map { |file| file[:path] }, &refresh)
+    rescue StandardError
+      pending.add if traversal.notifies?(exec, service_resource) && !service.noop?
+      raise
+    end
+  end
+
+  def service_resource
+    catalog.resource(:service, self[:service])
+  end
+
+  def unfinished?
+    service.running? && (pending.any? || restarts.in_turn?)
+  end
+
+  def plan_running?
+    catalog.resources.any? do |one|
+      one.type == :plan_process && one[:plan] == 'galera::rolling::service' &&
+        one[:parameters]['service'] == title && one.run&.open?
+    end
   end
 
   private
@@ -87,8 +138,64 @@ Puppet::Type.newtype(:galera_rolling_service) do
     super(names - [:health_command])
   end
 
-  def service_resource
-    catalog.resource(:service, self[:service])
+  def traversal
+    @watch.traversal
+  end
+
+  def execs
+    require_relative '../../puppet_x/galera/rolling/execs'
+    @execs ||= PuppetX::Galera::Rolling::Execs.new(catalog, record)
+  end
+
+  def packages
+    require_relative '../../puppet_x/galera/rolling/packages'
+    PuppetX::Galera::Rolling::Packages.new(service, ref)
+  end
+
+  def restarts
+    require_relative '../../puppet_x/galera/rolling/restarts'
+    commands = catalog.resource(:galera_rolling_commands, title)&.by_step || {}
+    PuppetX::Galera::Rolling::Restarts.new(service, record, pending, health, commands)
+  end
+
+  # A short health_timeout limits the repetitions, and still leaves one attempt half a minute.
+  def health
+    require_relative '../../puppet_x/galera/rolling/health'
+    require_relative '../../puppet_x/galera/rolling/shell_command'
+    limits = { seconds: [self[:health_timeout], 30].max, secret: @secret_command }
+    line = self[:health_command]
+    command = line && PuppetX::Galera::Rolling::ShellCommand.new('health_command', line, **limits)
+    PuppetX::Galera::Rolling::Health.new(service, command, self[:health_timeout])
+  end
+
+  def others
+    catalog.resources.grep(self.class).select { |other| !other.equal?(self) && other[:ensure] == :present }
+  end
+
+  # A service in its turn waits for none: it counts as away, so one in the same group would never get a turn.
+  def behind
+    first = others.select { |other| traversal.before?(other.service_resource, service_resource) }
+    first.empty? || restarts.in_turn? ? [] : first.select(&:unfinished?)
+  end
+
+  def start_by_puppet(status)
+    return unless status&.events&.any? { |event| event.name == :service_started && event.status == 'success' }
+
+    !@installing && traversal.notified?(service_resource) ? :changed : :unchanged
+  end
+
+  def note_installation(applied)
+    installing = @installing && !(applied && service.running?)
+    record.update(installing: installing) unless record.exist? && record.installing? == installing
+    hold_package_restarts if @installing && !installing
+  end
+
+  # A catalog that manages the policy has the last word. A full disk must not keep the catalog from being applied.
+  def hold_package_restarts
+    policy = packages.class::POLICY
+    packages.hold_restarts unless service.noop? || catalog.resource(:file, policy)
+  rescue SystemCallError => e
+    warning("cannot set up #{policy}, so a package upgrade would restart the service without a turn: #{e.message}")
   end
 
   def check_service
@@ -115,8 +222,15 @@ Puppet::Type.newtype(:galera_rolling_service) do
   def postpone_refreshes
     owner = self
     service_resource.define_singleton_method(:refresh) do
-      owner.restarts.postpone
+      owner.pending.add_and_load
       notice('not restarted here: it restarts in its turn')
     end
+  end
+
+  # The catalog's graph does not exist yet, so `observe` picks the execs that concern the service.
+  def observe_execs
+    owner = self
+    observer = Module.new { define_method(:refresh) { owner.observe(self) { super() } } }
+    catalog.resources.each { |one| one.singleton_class.prepend(observer) if one.type == :exec }
   end
 end

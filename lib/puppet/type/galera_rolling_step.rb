@@ -30,19 +30,22 @@ Puppet::Type.newtype(:galera_rolling_step) do
   end
 
   newproperty(:step) do
-    desc '`check` repeats a health check that has failed before. `restart` makes a pending restart.'
+    desc '`check` checks a new start, or one that has failed before. `follow` waits for the rolling services that ' \
+         'come first in the catalog. `restart` makes a pending restart.'
     newvalue(:check)
-    newvalue(:restart) { resource.restarts.restart }
+    newvalue(:follow)
+    newvalue(:restart) { resource.begin_restart }
 
     def retrieve
       return should unless resource.current?
+      return resource.restart_due? ? :pending : should if should == :restart
 
-      resource.check if should == :check
-      should == :restart && resource.due? ? :pending : should
+      resource.begin_step
+      should
     end
 
     def change_to_s(_current, _desired)
-      'restarted in its turn, and healthy again'
+      'restarts in its turn'
     end
   end
 
@@ -51,18 +54,29 @@ Puppet::Type.newtype(:galera_rolling_step) do
     self[:run] == PuppetX::Plan::RunId.of(catalog)
   end
 
-  def due?
-    findings = restarts.findings
-    findings['running'] && (findings['pending'] || self[:force] == true)
+  def restart_due?
+    declaration.service.running? && (self[:force] == true || declaration.pending.any?)
   end
 
-  def check
-    declaration.after_catalog
-    restarts.check
+  def begin_step
+    start { self[:step] == :check ? declaration.check : declaration.follow }
   end
 
-  def restarts
-    declaration.restarts
+  def begin_restart
+    start do
+      declaration.restart(force: self[:force] == true)
+      notice('restarted in its turn, and healthy again')
+    end
+  end
+
+  # See PuppetX::Plan::Batch#going_on?
+  def plan_continue
+    @task&.resume
+  end
+
+  def start(&work)
+    require_relative '../../puppet_x/galera/rolling/task'
+    @task = PuppetX::Galera::Rolling::Task.new(&work)
   end
 
   def declaration
@@ -70,7 +84,7 @@ Puppet::Type.newtype(:galera_rolling_step) do
   end
 
   def plan_data
-    restarts.findings.merge('step' => self[:step].to_s) if current?
+    declaration.findings.merge('step' => self[:step].to_s) if current?
   end
 end
 

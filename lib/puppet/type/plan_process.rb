@@ -136,7 +136,8 @@ Puppet::Type.newtype(:plan_process) do
   newparam(:named_by, array_matching: :all) do
     desc <<~DOC
       Names of `parameters` by which the orchestrator's plan knows the process, such as ['host']. Once the plan has
-      acted on what it `takes_over`, they keep their values until the process leaves.
+      acted on what it `takes_over`, they keep their values until the process leaves. Without `takes_over`, a former
+      process with other values is continued only in the same cluster.
     DOC
   end
 

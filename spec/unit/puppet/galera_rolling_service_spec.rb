@@ -1,68 +1,9 @@
 # frozen_string_literal: true
 
-require 'spec_helper'
-require 'tmpdir'
-require 'puppet_x/galera/rolling/health'
-require 'puppet_x/galera/rolling/service'
-require 'puppet_x/plan/agent/run_id'
+require_relative '../../support/rolling_node'
 
-# Real catalogs and transactions. The service is a fake: shell commands that keep its state in files.
 RSpec.describe 'galera_rolling_service and galera_rolling_step' do
-  around do |example|
-    Dir.mktmpdir('rolling') do |directory|
-      @directory = directory
-      example.run
-    end
-  end
-
-  let(:service) do
-    { title: 'web', name: 'httpd', ensure: :running, provider: :base, subscribe: "File[#{path('conf')}]",
-      status: "test -e #{path('up')}", start: "touch #{path('up')}",
-      restart: "cat #{path('conf')} >> #{path('restarts')}" }
-  end
-  let(:rolling) { { title: 'web', health_command: "cat #{path('healthy')}", health_timeout: 1 } }
-
-  before do
-    Puppet[:statedir] = @directory
-    FileUtils.touch([path('up'), path('healthy'), path('restarts')])
-    File.write(path('conf'), '1')
-    stub_const('PuppetX::Galera::Rolling::Health::INTERVAL', 0.01)
-  end
-
-  def path(name)
-    File.join(@directory, name)
-  end
-
-  def restarts
-    File.read(path('restarts'))
-  end
-
-  def resource(type, attributes)
-    Puppet::Type.type(type).new(attributes)
-  end
-
-  # More resources of the catalog. This one fails while the file 'broken' exists, so that Puppet skips the service.
-  def others
-    [resource(:exec, command: '/bin/false', onlyif: "/usr/bin/test -e #{path('broken')}", before: 'Service[web]')]
-  end
-
-  # One agent run, with these steps after the catalog. Returns the data of the last step.
-  def run(release, *steps, run: nil, **attributes)
-    catalog = Puppet::Resource::Catalog.new.tap { |one| one.host_config = false }
-    catalog.add_resource(resource(:file, path: path('conf'), content: release.to_s), resource(:service, service),
-                         *others, resource(:galera_rolling_service, rolling.merge(attributes)))
-    made = steps.map do |step|
-      resource(:galera_rolling_step, name: step.to_s, step: step, service: rolling[:title],
-                                     run: run || PuppetX::Plan::RunId.of(catalog))
-    end
-    catalog.add_resource(*made)
-    @report = Puppet::Transaction::Report.new.tap { |report| catalog.apply(report: report) }
-    made.last&.plan_data
-  end
-
-  def failures
-    @report.resource_statuses.values.flat_map(&:events).select { |event| event.status == 'failure' }.map(&:message)
-  end
+  include_context 'with a node of a rolling group'
 
   it 'keeps a refresh until a later run restarts the service, once' do
     expect(run(2, :check)).to include('resource' => 'Service[web]', 'pending' => true, 'running' => true)
@@ -165,10 +106,9 @@ RSpec.describe 'galera_rolling_service and galera_rolling_step' do
   end
 
   it 'counts a start by other means as the restart' do
-    invocation = 'a' * 32
-    allow_any_instance_of(PuppetX::Galera::Rolling::Service).to receive(:invocation) { invocation }
+    fake_systemd
     expect(run(2, :check)).to include('pending' => true)
-    invocation = 'b' * 32
+    start_by_hand
     expect([run(2, :check, :restart), restarts]).to match([include('pending' => false), ''])
   end
 
@@ -185,7 +125,7 @@ RSpec.describe 'galera_rolling_service and galera_rolling_step' do
 
   it 'restarts after a damaged record, so that no change is lost' do
     run(1, :check)
-    File.write(path('galera/rolling/httpd.json'), "\0\0")
+    File.write(record_file, "\0\0")
     expect(run(1, :check)).to include('pending' => true)
   end
 
@@ -195,6 +135,13 @@ RSpec.describe 'galera_rolling_service and galera_rolling_step' do
     run(2, ensure: :absent)
     run(3, ensure: :absent)
     expect(restarts).to eq('3')
+  end
+
+  it 'continues with a record of 0.8.0' do
+    fake_systemd
+    FileUtils.mkdir_p(File.dirname(record_file))
+    File.write(record_file, %({"installing":false,"format":1,"pending":true,"invocation":"#{'a' * 32}"}))
+    expect([run(1, :check, :restart), restarts, failures]).to match([include('pending' => false), '1', []])
   end
 
   it 'applies nothing if the catalog has no such service' do

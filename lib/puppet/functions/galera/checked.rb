@@ -19,7 +19,7 @@ Puppet::Functions.create_function(:'galera::checked', Puppet::Functions::Interna
     type, wanted = forms::KINDS.fetch(kind)
     given = name.split('.').reduce(scope) { |holder, key| holder[key] }
     value = forms.normalize(kind, given)
-    return value if value.nil? || (instance?(type, value) && forms.valid?(kind, value))
+    return value if value.nil? || (instance?(type, value) && forms.valid?(kind, value, given))
 
     shown = ", not #{given.inspect}" unless given.inspect.match?(forms::CREDENTIALS)
     raise ArgumentError, "#{scope.resource.ref}: #{name} must be #{wanted}#{shown}#{forms.hint(kind, given)}"

@@ -12,6 +12,7 @@ module PuppetX
         'duration' => ['Integer[1]', "a duration with its unit, such as '90s', '1h30m' or '30 days'"],
         'delay' => ['Integer[0]', "0, or a duration with its unit, such as '90s' or '1h30m'"],
         'timeout' => ['Integer[1]', "a number of seconds or a duration, such as 90 or '2h'"],
+        'turn_timeout' => ['Integer[1]', "up to 3600 seconds, or a duration with its unit, such as 90 or '5m'"],
         'wait' => ['Integer[0, 3600]', "at most an hour, in seconds or with a unit, such as 90 or '5m'"],
         'connect_wait' => ['Integer[1, 600]', "1 to 600 seconds, such as 45 or '45s'"],
         'handover' => ['Integer[0, 300]', "at most 300 seconds, such as 3 or '3s'"],
@@ -45,7 +46,7 @@ module PuppetX
                     "an array of 1 to 8 hosts or socket directories, such as ['pg1', 'pg2:5433'], without URLs"]
       }.freeze
       # Durations for which a bare number means seconds
-      IN_SECONDS = %w[timeout wait connect_wait handover].freeze
+      IN_SECONDS = %w[timeout turn_timeout wait connect_wait handover].freeze
       # A retention of one year must cover a leap year.
       YEAR = 366 * 86_400
       # 'Mb' may mean megabits.
@@ -68,15 +69,19 @@ module PuppetX
       end
 
       # What the type of a kind cannot tell
-      def self.valid?(kind, value)
+      def self.valid?(kind, value, given)
+        return false if kind == 'turn_timeout' && given.is_a?(Integer) && given > 3600 # YAML's 5:00 is five hours
+
         kind != 'ip' || value.match?(Resolv::AddressRegex)
       end
 
       # YAML reads 02:30 as a number of seconds.
       def self.hint(kind, value)
-        return unless kind == 'schedule' && value.is_a?(Integer) && value.between?(60, 86_399)
+        return unless %w[schedule turn_timeout].include?(kind) && value.is_a?(Integer) && value.between?(60, 86_399)
 
         time = Time.at(value).utc.strftime('%T').delete_suffix(':00')
+        return ". YAML reads #{time.delete_prefix('0')} as hours and minutes" if kind == 'turn_timeout'
+
         ". YAML may have converted it: write '#{time}' with the quotes"
       end
 

@@ -36,12 +36,42 @@ module PuppetX
           fields['invocation']
         end
 
+        # Whether systemd had not loaded the changed unit then
+        def unloaded?
+          fields['unloaded'] == true
+        end
+
+        # Whether the pending restart must replace the process
+        def fully?
+          fields['fully'] == true
+        end
+
+        # The references of the execs whose last refresh has failed
+        def refused
+          fields['refused'] || []
+        end
+
+        # The files that execs have written for the pending change: `execs` and `digest`, by path
+        def outputs
+          fields['outputs'] || {}
+        end
+
+        # systemd's id of the last start that a run has checked
+        def checked
+          fields['checked']
+        end
+
+        # The command at which an unfinished turn stands: 'before' until the service has restarted, then 'after'
+        def step
+          fields['step']
+        end
+
         # Whether a restart has begun, and the service has not passed its health check since
         def restarted?
           fields['restarted'] == true
         end
 
-        # Whether the service has failed the check before its restart, and has not passed one since
+        # Whether the service has still to pass a check that no restart with a change has caused
         def unhealthy?
           fields['unhealthy'] == true
         end
@@ -49,6 +79,10 @@ module PuppetX
         # Whether the service was not running in the node's first run, and no run has applied it completely since
         def installing?
           fields['installing'] == true
+        end
+
+        def note_restart(start)
+          update(checked: start, restarted: true, unhealthy: false)
         end
 
         def update(**changes)

@@ -6,7 +6,7 @@ module PuppetX
   module Galera
     module Rolling
       # A `service` resource of the catalog. Its own provider checks and restarts it, so attributes such as `restart`
-      # and `status` apply.
+      # and `status` apply. What only systemd knows is nil or false with other providers.
       class Service
         def initialize(resource)
           @resource = resource
@@ -24,19 +24,45 @@ module PuppetX
           provider.status == :running
         end
 
-        def restart
+        # +fully+: the service needs a new process, even if its `restart` attribute only reloads it.
+        def restart(fully: false)
+          before = invocation if fully && @resource[:restart]
           provider.restart
+          provider.systemctl('restart', '--', @resource[:name]) if before && before == invocation
         end
 
-        # systemd gives each start of a unit a new id. nil with other providers, and for a unit that has none.
+        # systemd gives each start of a unit a new id.
         def invocation
-          return unless provider.is_a?(@resource.class.provider(:systemd))
+          property('InvocationID')
+        end
 
-          shown = Command.run('systemctl', 'show', '--property=InvocationID', '--value', '--', @resource[:name])
-          shown.out[/\A\h{32}$/] if shown.ok?
+        # The unit's full name, also if the resource has an alias
+        def unit
+          property('Id')
+        end
+
+        def started_at
+          microseconds = property('ActiveEnterTimestampMonotonic')
+          Time.now - Command.monotonic + (Integer(microseconds) / 1e6) if microseconds
+        end
+
+        # Whether the unit's files have changed since systemd has loaded them
+        def unit_changed?
+          property('NeedDaemonReload') == 'yes'
+        end
+
+        def load_unit
+          provider.systemctl('daemon-reload') if unit_changed?
         end
 
         private
+
+        def property(name)
+          return unless provider.is_a?(@resource.class.provider(:systemd))
+
+          shown = Command.run('systemctl', 'show', "--property=#{name}", '--value', '--', @resource[:name])
+          shown.out[/\A.+/] if shown.ok?
+        end
 
         def provider
           @resource.provider or raise Puppet::Error, "#{ref} has no suitable provider"

@@ -65,7 +65,19 @@ module PuppetX
         owner = siblings.find { |other| other.reference == stored.reference }
         return same_cluster && owner[:ensure] == :absent && @host[:ensure] == :present if owner
 
-        same_cluster || siblings.empty?
+        same_cluster ? heir_in_cluster?(stored) : siblings.empty? && !another?(stored)
+      end
+
+      # Another service takes the vacant place in the cluster, unless several could.
+      def heir_in_cluster?(stored)
+        !another?(stored) || siblings.none? { |other| other[:cluster] == stored.cluster }
+      end
+
+      # Whether the stored process was about something else, such as another service. A process that takes over
+      # resources keeps its stored names instead.
+      def another?(stored)
+        Array(@host[:takes_over]).empty? &&
+          Array(@host[:named_by]).any? { |name| stored.variable(name) != @host[:parameters].to_h[name] }
       end
 
       # The other processes of the same plan in the catalog.

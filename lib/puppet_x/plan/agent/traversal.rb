@@ -76,8 +76,27 @@ module PuppetX
         return false if visited[resource] || !resource.respond_to?(:refresh) || !status(resource)&.skipped
 
         visited[resource] = true
-        sources = graph.adjacent(resource, direction: :in, type: :edges).select(&:callback).map(&:source)
-        sources.any? { |one| sent_events?(one) || missed_refresh?(one, visited) }
+        notifiers(resource).any? { |one| sent_events?(one) || missed_refresh?(one, visited) }
+      end
+
+      # Whether a change of this run has sent a refresh to the resource
+      def notified?(resource)
+        notifiers(resource).any? { |one| sent_events?(one) }
+      end
+
+      # What refreshes the resource directly. A class is there as one of its whits.
+      def notifiers(resource)
+        graph.adjacent(resource, direction: :in, type: :edges).select(&:callback).map(&:source)
+      end
+
+      # Whether a refresh of +source+ is passed on to +target+
+      def notifies?(source, target)
+        leads_back?(target, source) { |one| one.respond_to?(:refresh) ? notifiers(one) : [] }
+      end
+
+      # Whether +later+ depends on +resource+, directly or not
+      def before?(resource, later)
+        leads_back?(later, resource) { |one| graph.direct_dependencies_of(one) }
       end
 
       # Has a new resource of the catalog generate those that it stands for, as Puppet does before a run: `resources`
@@ -166,6 +185,18 @@ module PuppetX
       end
 
       private
+
+      # The block gives the predecessors of a vertex. Puppet's own search is recursive, and a fiber has a small stack.
+      def leads_back?(start, goal)
+        seen = {}.compare_by_identity
+        open = [start]
+        until open.empty? || seen[goal]
+          fresh = yield(open.pop).reject { |one| seen[one] }
+          fresh.each { |one| seen[one] = true }
+          open.concat(fresh)
+        end
+        seen.key?(goal)
+      end
 
       def sent_events?(resource)
         status(resource)&.then { |ended| ended.changed || ended.restarted }
