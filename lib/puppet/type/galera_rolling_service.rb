@@ -56,10 +56,10 @@ Puppet::Type.newtype(:galera_rolling_service) do
   def check
     status = traversal.status(service_resource)
     applied = !status.nil? && !status.skipped
-    pending.add if traversal.missed_refresh?(service_resource)
+    note_missed_refreshes
     note_installation(applied)
     restarts.check(start_by_puppet(status))
-    restarts.repeat_refused if applied && !service.noop?
+    restarts.repeat_refused(traversal.applied(execs.refused)) if applied && !service.noop?
   end
 
   # Like Puppet, it then refreshes the rolling services that subscribe to this one.
@@ -176,6 +176,14 @@ Puppet::Type.newtype(:galera_rolling_service) do
   def behind
     first = others.select { |other| traversal.before?(other.service_resource, service_resource) }
     first.empty? || restarts.in_turn? ? [] : first.select(&:unfinished?)
+  end
+
+  def note_missed_refreshes
+    pending.add if traversal.missed_refresh?(service_resource)
+    return if @installing
+
+    skipped = catalog.resources.select { |one| one.type == :exec && traversal.missed_refresh?(one) }
+    execs.note_skipped(skipped.select { |exec| traversal.before?(exec, service_resource) })
   end
 
   def start_by_puppet(status)

@@ -8,7 +8,7 @@ module PuppetX
       # The refreshed `exec` resources that come before a service. Puppet runs them once, right before it would restart
       # the service, and a postponed restart outlives that in two ways:
       #
-      # - A check such as `nginx -t` has refused the change. Puppet forgets that after the run.
+      # - A check such as `nginx -t` has refused the change, or was skipped. Puppet forgets that after the run.
       # - A command has copied the settings to a file that the service rewrites from memory, as Redis Sentinel does.
       #
       # An exec runs again only in these two cases, because many are not idempotent.
@@ -61,9 +61,15 @@ module PuppetX
           declared(changed.values.flat_map { |output| output['execs'] }.uniq)
         end
 
-        # The cause may have been corrected outside of the catalog. Returns whether any exec has run.
-        def repeat_refused
-          (refused - @refreshed).each { |exec| repeat(exec, 'it has failed in an earlier run') }.any?
+        # A skipped exec has not approved the change either.
+        def note_skipped(execs)
+          @record.update(refused: @record.refused | execs.map(&:ref)) if execs.any?
+        end
+
+        # The cause may have been corrected outside of the catalog. +execs+: those of `refused` that Puppet has not
+        # skipped in this run, in its order. Returns whether any has run.
+        def repeat_refused(execs)
+          (execs - @refreshed).each { |exec| repeat(exec, 'its last refresh has failed or was skipped') }.any?
         end
 
         def repeat_overwritten
@@ -73,13 +79,11 @@ module PuppetX
         private
 
         def declared(references)
-          references.filter_map { |reference| @catalog.resource(reference) }
+          references.filter_map { |reference| @catalog.resource(reference) }.reject(&:noop?)
         end
 
         def repeat(exec, reason)
-          return if exec.noop?
-
-          exec.notice("runs again, because #{reason}")
+          exec.notice("runs now, because #{reason}")
           exec.refresh
         rescue Puppet::Error => e
           raise Puppet::Error, "#{exec.ref} has failed: #{e.message}"

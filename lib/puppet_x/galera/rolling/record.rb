@@ -46,7 +46,7 @@ module PuppetX
           fields['fully'] == true
         end
 
-        # The references of the execs whose last refresh has failed
+        # The references of the execs whose last refresh has failed or was skipped
         def refused
           fields['refused'] || []
         end

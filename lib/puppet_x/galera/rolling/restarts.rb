@@ -35,8 +35,8 @@ module PuppetX
           finish_turn if @record.step == 'after' && !@record.restarted?
         end
 
-        def repeat_refused
-          @pending.add if @pending.any? && @execs.repeat_refused
+        def repeat_refused(execs)
+          @pending.add if @execs.repeat_refused(execs)
         rescue Puppet::Error => e
           raise Puppet::Error, "#{@service.ref} is not restarted while #{e.message}"
         end

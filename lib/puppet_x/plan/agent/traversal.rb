@@ -51,6 +51,12 @@ module PuppetX
         !status(resource).nil?
       end
 
+      # Those of the resources that were evaluated and not skipped, in the order of their evaluation
+      def applied(resources)
+        order = @transaction.report.resource_statuses.keys
+        resources.select { |one| evaluated?(one) && !status(one).skipped }.sort_by { |one| order.index(one.to_s) }
+      end
+
       # Is there a resource that was not evaluated yet?
       def pending?
         graph.vertices.any? { |vertex| !vertex.is_a?(WHIT) && !evaluated?(vertex) }

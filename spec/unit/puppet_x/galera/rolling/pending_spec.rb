@@ -47,6 +47,32 @@ RSpec.describe 'a change that waits for its turn' do
     expect(run('bad', :check)).to include('refused' => ['Exec[prepare]'])
   end
 
+  context 'when a failure has made Puppet skip a check and a copy' do
+    before do
+      service[:restart] = "cat #{path('live')} >> #{path('restarts')}"
+      copy = refreshed("cp #{path('conf')} #{path('live')}", :notify).last.merge(title: 'copy')
+      check = refreshed("! grep -q bad #{path('conf')}", :before).last.merge(before: 'Exec[copy]')
+      others.push([:exec, copy], [:exec, check.merge(require: 'Exec[/bin/false]')])
+      FileUtils.touch(path('broken'))
+    end
+
+    def run_after_failure(release, *steps)
+      run(release, :check)
+      File.delete(path('broken'))
+      run(release, *steps)
+    end
+
+    it 'is held if the check then refuses it' do
+      expect(run_after_failure('bad', :check)['refused']).to contain_exactly('Exec[prepare]', 'Exec[copy]')
+      expect(File).not_to exist(path('live'))
+    end
+
+    it 'arrives otherwise' do
+      run_after_failure(2, :check, :restart)
+      expect([restarts, failures, successes]).to eq(['2', [], 2])
+    end
+  end
+
   it 'is not held by an exec that has nothing to do with the service' do
     others << refreshed('false', :before).tap { |_, attributes| attributes.delete(:before) }
     expect(run(2, :check)).to include('pending' => true, 'refused' => [])
