@@ -10,7 +10,7 @@ _puppet_galera_names() {
 
 _puppet_galera_words() {
   local flags parameters previous=${COMP_WORDS[COMP_CWORD-1]} place=$((COMP_CWORD - 3))
-  if ((place < 0)); then echo 'status members start exclude bootstrap backup backups check_upgrade compare completion copy_store demote doctor emergency_join emergency_start forget_replica history maintenance pause open_copy promote rebuild replica restart restore restore_copy restore_table resume statements stop switchover'; return; fi
+  if ((place < 0)); then echo 'status members start exclude bootstrap backup backups check_upgrade compare completion copy_store demote doctor emergency_join emergency_start explain_start forget_replica history maintenance pause open_copy promote rebuild replica restart restore restore_copy restore_table resume statements stop switchover'; return; fi
   case ${COMP_WORDS[2]} in
     status) parameters='cluster' flags='--orchestrator --offline --watch --nagios --timeout --max-age --dry-run --help --json --noop --render-as --yes' ;;
     members) parameters='cluster' flags='--orchestrator --dry-run --help --json --noop --render-as --yes' ;;
@@ -27,6 +27,7 @@ _puppet_galera_words() {
     doctor) parameters='cluster' flags='--bundle --ignore --timeout --orchestrator --dry-run --help --json --noop --render-as --yes' ;;
     emergency_join) parameters='line' flags='--accept --timeout --dry-run --help --json --noop --render-as --yes' ;;
     emergency_start) parameters='line' flags='--prepare --yes --accept --timeout --dry-run --help --json --noop --render-as' ;;
+    explain_start) parameters='' flags='--service --dry-run --help --json --noop --render-as --yes' ;;
     forget_replica) parameters='cluster replica' flags='--yes --orchestrator --dry-run --help --json --noop --render-as' ;;
     history) parameters='cluster' flags='--since --commands --limit --orchestrator --dry-run --help --json --noop --render-as --yes' ;;
     maintenance) parameters='cluster member on|off' flags='--reason --for --until --allow-read-only --force --yes --timeout --orchestrator --dry-run --help --json --noop --render-as' ;;

@@ -46,20 +46,26 @@ class galera (
   galera::shared_resource('file', $libexec_directory, $directory)
   galera::shared_resource('file', $dropin_directory, $directory)
 
+  file { "${libexec_directory}/galera-unit":
+    * => galera::member_program('galera-unit'),
+  }
+
   # In the catalog itself: a run with a cached catalog must not fail because the server is down.
   $programs = [
-    'default-datadir', 'guard-datadir', 'guard-events', 'start-mariadbd', 'fit-datadir', 'mark-datadir', 'find-mariadbd',
-    'openssl-for-sst', 'order-donors', 'fit-memory', 'root-sql', 'guard-replica', 'record-version', 'before-debian-start',
-    'end-locks', 'self-signed-tls',
-    'run-recovery', 'run-backup', 'pace-transfers',
+    'start-mariadbd', 'guard-events', 'guard-replica', 'end-locks', 'root-sql', 'before-debian-start', 'openssl-for-sst',
+    'run-backup',
   ]
   $programs.each |$program| {
+    # Each file works with the earlier release's version of those after it, so a member starts wherever a run has ended.
+    $needed = if $program == 'start-mariadbd' { 'galera-unit' } else { 'start-mariadbd' }
+
     file { "${libexec_directory}/${program}":
       ensure  => file,
       owner   => 'root',
       group   => 'root',
       mode    => '0755',
       content => file("galera/${program}"),
+      require => File["${libexec_directory}/${needed}"],
     }
   }
 
@@ -118,9 +124,6 @@ class galera (
     group   => 'root',
     mode    => '0644',
     content => epp('galera/mariadb-dropin.conf.epp', {
-        'fit_program'     => "${libexec_directory}/fit-datadir",
-        'events_program'  => "${libexec_directory}/guard-events",
-        'mark_program'    => "${libexec_directory}/mark-datadir",
         'state_directory' => $state_directory,
         'mariadbd'        => $own_mariadbd,
         'shell'           => $shell,
@@ -136,6 +139,21 @@ class galera (
     path        => ['/usr/bin', '/bin'],
     refreshonly => true,
     subscribe   => File["${dropin_directory}/50-galera.conf", "${dropin_directory}/zz-galera.conf"],
+  }
+
+  # Until 0.10.0: the scripts that galera-unit has replaced. The drop-in that named them must be gone for good, and a
+  # start that is under way may still call them.
+  $replaced = [
+    'default-datadir', 'find-mariadbd', 'fit-memory', 'guard-datadir', 'mark-datadir', 'order-donors', 'pace-transfers',
+    'record-version', 'run-recovery', 'fit-datadir',
+  ].map |$script| { "${libexec_directory}/${script}" }
+
+  exec { "remove the earlier scripts of ${service_name}":
+    command  => "sync --file-system ${dropin_directory} ${libexec_directory} && systemctl daemon-reload && rm -f ${replaced.join(' ')}",
+    onlyif   => "test -e ${replaced[-1]} && ! systemctl is-active ${service_name} | grep -q activating",
+    provider => shell,
+    path     => ['/usr/bin', '/bin'],
+    require  => Exec["reload systemd for ${service_name}"],
   }
 
   # Whatever the manifest says by now of the snapshot that was to be installed.

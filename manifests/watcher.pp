@@ -63,14 +63,7 @@ class galera::watcher (
   $directory = '/var/lib/galera-watch'
   $unit      = '/etc/systemd/system/galera-watch.service'
 
-  $source = $facts.dig('os', 'architecture') ? {
-    Enum['amd64', 'x86_64']  => 'galera/bin/galera-watch',
-    Enum['arm64', 'aarch64'] => 'galera/bin/aarch64/galera-watch',
-    default                  => undef,
-  }
-
-  # The checksum is in the catalog: a run asks the server for the program only where it is missing or another one.
-  $checksum = $source.then |$path| { find_file("${path}.sha256") }
+  $installed = galera::member_program('galera-watch')
 
   if $ensure == 'absent' {
     if $health_port {
@@ -96,7 +89,7 @@ class galera::watcher (
       path        => ['/usr/bin', '/bin'],
       refreshonly => true,
     }
-  } elsif $checksum {
+  } elsif $installed['checksum_value'] {
     file { $directory:
       ensure => directory,
       owner  => 'root',
@@ -129,13 +122,7 @@ class galera::watcher (
     }
 
     file { $program:
-      ensure         => file,
-      owner          => 'root',
-      group          => 'root',
-      mode           => '0755',
-      source         => "puppet:///modules/${source}",
-      checksum       => 'sha256',
-      checksum_value => strip(file($checksum)),
+      * => $installed,
     }
 
     file { $unit:

@@ -10,6 +10,7 @@ $LOAD_PATH.unshift(File.join(MODULE_ROOT, 'lib'))
 
 require 'rspec-puppet'
 require_relative 'support/compiler_library'
+require_relative 'support/load_native_library'
 
 # The module path of the specs holds links to this module and to one with heirs of its plans, and is gone afterwards.
 FIXTURE_MODULES = Dir.mktmpdir('galera-spec-modules')

@@ -1,9 +1,10 @@
 plan_apart(state_lock.cc)
+plan_apart(datadir_calls.cc)
 
 find_package(OpenSSL REQUIRED)
 plan_layer(agent
-  SOURCES conversation.cc json.cc runner.cc sealed.cc session.cc state_file.cc state_lock.cc state_text.cc trace.cc
-  DEPENDS protocol engine diagnostics zones transport
+  SOURCES conversation.cc datadir_calls.cc json.cc runner.cc sealed.cc session.cc state_file.cc state_lock.cc state_text.cc trace.cc
+  DEPENDS protocol engine diagnostics zones transport datadir
   SYSTEM OpenSSL::Crypto plan_boost)
 
 configure_file(version.h.in ${CMAKE_CURRENT_BINARY_DIR}/include/agent/version.h @ONLY)

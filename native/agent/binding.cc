@@ -8,6 +8,7 @@
 #include <cstring>
 #include <exception>
 
+#include "agent/datadir_calls.h"
 #include "agent/json.h"
 #include "agent/ruby_api.h"
 #include "agent/runner.h"
@@ -389,6 +390,22 @@ VALUE engine_unseal(int count, VALUE* arguments, VALUE) {
   return finish(done);
 }
 
+void* datadir_unlocked(void* data) {
+  auto* call = static_cast<Unlocked*>(data);
+  call->ran = true;
+  call->outcome = guarded([&] { return outcome(plan::agent::call_datadir(call->config)); });
+  return nullptr;
+}
+
+// A disk may be slow, so other threads of Ruby go on meanwhile.
+VALUE engine_datadir(VALUE, VALUE words) {
+  words = frozen(words);
+  Unlocked call{nullptr, {}, view(words), {}, false, false};
+  run_unlocked(datadir_unlocked, call);
+  keep_alive(words);
+  return finish(call.outcome);
+}
+
 VALUE engine_check(VALUE, VALUE bundle) { return check_bundle(bundle, true); }
 VALUE engine_render(VALUE, VALUE bundle) { return check_bundle(bundle, false); }
 
@@ -438,6 +455,7 @@ extern "C" __attribute__((visibility("default"))) void Init_plan_engine() {
   rb_define_attr(g_error, "help", 1, 0);
   define_singleton(module, "check", engine_check);
   define_singleton(module, "render", engine_render);
+  define_singleton(module, "datadir", engine_datadir);
   define_singleton(module, "seal", engine_seal);
   define_singleton(module, "unseal", engine_unseal);
   define_session(module);

@@ -39,12 +39,15 @@ Status fill(const Descriptor& file, const std::string& path, std::string_view co
 
 std::optional<std::string> read_file(const std::string& path, std::size_t limit) {
   const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-  if (!file.valid()) return std::nullopt;
+  return file.valid() ? read_all(file.get(), limit) : std::nullopt;
+}
+
+std::optional<std::string> read_all(int file, std::size_t limit) {
   std::string text;
   std::array<char, 16384> chunk;
   while (text.size() < limit) {
     const std::size_t wanted = std::min(chunk.size(), limit - text.size());
-    const ssize_t count = TEMP_FAILURE_RETRY(::read(file.get(), chunk.data(), wanted));
+    const ssize_t count = TEMP_FAILURE_RETRY(::read(file, chunk.data(), wanted));
     if (count < 0) return std::nullopt;
     if (count == 0) break;
     text.append(chunk.data(), static_cast<std::size_t>(count));

@@ -16,6 +16,9 @@ namespace plan {
 // Returns the first `limit` bytes, or nothing with the cause in errno.
 [[nodiscard]] std::optional<std::string> read_file(const std::string& path, std::size_t limit = std::string::npos);
 
+// The same from the present offset of an open file.
+[[nodiscard]] std::optional<std::string> read_all(int file, std::size_t limit = std::string::npos);
+
 // Continues after signals and short writes. Returns false with the cause in errno.
 [[nodiscard]] bool write_all(int file, std::string_view bytes);
 

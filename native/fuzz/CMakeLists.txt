@@ -1,12 +1,13 @@
 plan_apart(json_targets.cc)
+plan_apart(datadir_target.cc)
 
 # plan_fuzz_target(NAME CORPUS COUNT): libFuzzer's binary where PLAN_FUZZ is on; in every build, a test that replays the
 # corpus and COUNT mutations of it.
 plan_layer(fuzz SOURCES targets.cc mutation.cc syntax_targets.cc format_target.cc checker_target.cc evaluator_target.cc json_targets.cc
-                wire_targets.cc admission_target.cc config_target.cc crl_target.cc http_target.cc
+                wire_targets.cc admission_target.cc config_target.cc crl_target.cc http_target.cc datadir_target.cc
                 ../tests/orchestrator/sign_admission.cc ../tests/transport/certificates.cc
                 DEPENDS base diagnostics syntax format values check engine protocol orchestrator_access orchestrator_http
-                        orchestrator_config yaml)
+                        orchestrator_config yaml unit)
 plan_executable(fuzz_replay SOURCES replay.cc DEPENDS fuzz)
 plan_executable(fuzz_bounds SOURCES bounds.cc DEPENDS fuzz values)
 
@@ -36,3 +37,4 @@ plan_fuzz_target(reply exchanges 10000)
 plan_fuzz_target(admission admissions 2000)
 plan_fuzz_target(http http 20000)
 plan_fuzz_target(crl crl 5000)
+plan_fuzz_target(datadir datadirs 2000)

@@ -21,6 +21,7 @@ std::span<const Target> targets() {
       Target{"admission", fuzz_admission},
       Target{"http", fuzz_http},
       Target{"crl", fuzz_crl},
+      Target{"datadir", fuzz_datadir},
   };
   return kTargets;
 }

@@ -38,5 +38,7 @@ void fuzz_admission(std::string_view input);
 void fuzz_http(std::string_view input);
 // crl_target.cc
 void fuzz_crl(std::string_view input);
+// datadir_target.cc
+void fuzz_datadir(std::string_view input);
 
 }  // namespace plan::fuzz

@@ -27,7 +27,7 @@ plan_layer(watch
           sql/account_meter.cc sql/accounts.cc sql/client_probe.cc sql/database.cc sql/prober.cc sql/scheduled_events.cc
           sql/lock_survey.cc sql/read_probe.cc sql/schema_survey.cc sql/session.cc sql/table_queries.cc sql/table_survey.cc
           sql/provider_options.cc
-          recovery/component_recorder.cc recovery/departures.cc recovery/gcache_file.cc recovery/saved_view.cc
+          recovery/component_recorder.cc recovery/departures.cc recovery/saved_view.cc
           recovery/read_lock_meter.cc
           recovery/gcache_syncer.cc
           duties/availability.cc duties/conditions.cc duties/duties.cc duties/fault_history.cc duties/trouble.cc
@@ -37,7 +37,7 @@ plan_layer(watch
           writer/wait_exemption.cc
           runs/pacing.cc runs/puppet_agent.cc runs/run_conditions.cc
           board.cc call.cc observer.cc service.cc teller.cc watcher.cc
-  DEPENDS protocol transport base
+  DEPENDS protocol transport datadir base
   SYSTEM ${MARIADB_STATIC} ${ZLIB_STATIC} ${SYSTEMD} OpenSSL::SSL OpenSSL::Crypto Threads::Threads dl m plan_boost)
 target_include_directories(plan_watch SYSTEM PRIVATE ${PLAN_DEPS}/libmariadb/include)
 

@@ -3,7 +3,6 @@
 
 #include <csignal>
 #include <cstdlib>
-#include <fstream>
 #include <iostream>
 #include <limits>
 #include <optional>
@@ -14,7 +13,6 @@
 
 #include "base/openssl.h"
 #include "transport/client.h"
-#include "watch/recovery/gcache_file.h"
 #include "watch/recovery/saved_view.h"
 #include "watch/service.h"
 #include "watch/sql/client_probe.h"
@@ -42,13 +40,6 @@ int probe_once(int pid, const std::string& directory) {
   return check.verdict == Verdict::served ? 0 : 1;
 }
 
-int print_gcache_end(const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
-  const auto seqno = plan::watch::end_of_crashed_gcache(file);
-  if (seqno) std::cout << *seqno << '\n';
-  return seqno ? 0 : 1;
-}
-
 int hand_over(const plan::watch::Options& options) {
   if (plan::watch::hand_over_before_stop(options.watcher.runs)) return 0;
   plan::watch::say(plan::watch::Level::warning, "the writer has not handed over, so the stop cuts its transactions");
@@ -74,7 +65,6 @@ struct Arguments {
   bool hands_over = false;
   bool awaits_peer = false;
   std::optional<int> probed;
-  std::optional<std::string> gcache;
 };
 
 // Returns the exit code if the program is to end: after --help, --version or a mistake.
@@ -101,10 +91,6 @@ std::optional<int> parse(int argc, char** argv, Arguments& arguments) {
   app.add_flag("--await-peer", arguments.awaits_peer, "Before the server starts: wait if Galera would restore a cluster that lacks writes");
   app.add_option("--probe", arguments.probed, "Check once whether this server serves a client: prints served, refused or unknown")
       ->option_text("PID")->check(CLI::Range(1, kMaxInt));
-  // Bound to the optional itself, an empty FILE would count as no option, and the watcher would start.
-  app.add_option_function<std::string>("--gcache-end", [&](const std::string& file) { arguments.gcache = file; },
-                                       "Print the last seqno in the gcache of a server that has crashed, if that is known")
-      ->option_text("FILE");
   app.add_option("--cards", options.cards, "Where agent runs write the watcher's settings (default: " + options.cards + ")")
       ->option_text("DIRECTORY");
   try {
@@ -125,7 +111,6 @@ int main(int argc, char** argv) {
   Arguments arguments;
   if (const auto code = parse(argc, argv, arguments)) return *code;
   auto& options = arguments.options;
-  if (arguments.gcache) return print_gcache_end(*arguments.gcache);
   if (arguments.hands_over) return hand_over(options);
   if (arguments.probed) return probe_once(*arguments.probed, options.cards);
   options.watcher.probe = options.cards;

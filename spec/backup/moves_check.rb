@@ -3,6 +3,7 @@
 # Run by tools/test-backup: option files that name other places than a real server uses. systemctl is a fake.
 require_relative '../support/archived_cluster'
 require 'puppet_x/galera/member/start_watch'
+require_relative '../support/unit_programs'
 
 RSpec.describe 'a server whose option files have changed' do
   galera = PuppetX::Galera
@@ -47,7 +48,8 @@ RSpec.describe 'a server whose option files have changed' do
     end
 
     it "answers the unit's scripts at its stop" do
-      said, = Open3.capture2e('sh', '-c', ". files/root-sql; patience=20; find_login #{pid}; sql 'SELECT 7'")
+      script = ". files/root-sql; patience=20; find_login #{pid}; sql 'SELECT 7'"
+      said, = Open3.capture2e('sh', '-c', script, UnitPrograms.path('root-sql'))
       expect(said).to eq("7\n")
     end
   end

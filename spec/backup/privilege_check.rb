@@ -7,6 +7,7 @@ require 'puppet_x/galera/backup/requested_run'
 require 'puppet_x/galera/backup/target'
 require 'puppet_x/galera/restore/staging'
 require_relative '../support/galera_server'
+require_relative '../support/unit_programs'
 
 RSpec.describe 'the accounts of backups and restores' do
   galera = PuppetX::Galera
@@ -153,7 +154,7 @@ RSpec.describe 'the accounts of backups and restores' do
     prepare
     expect(restored(events)).to eq("a ENABLED 5\nb ENABLED 5\nc DISABLED 5\nd SLAVESIDE_DISABLED 9")
 
-    system('sh', 'files/guard-events', 'stopping', File.read('/run/mysqld/mysqld.pid').strip, exception: true)
+    system(UnitPrograms.path('guard-events'), 'stopping', File.read('/run/mysqld/mysqld.pid').strip, exception: true)
     File.rename('/run/mysqld/mysqld.sock', '/run/mysqld/away')
     prepare
     expect(restored(events).scan(/(\w) ENABLED/).join).to eq('ab')

@@ -23,7 +23,7 @@ RSpec.describe 'galera' do
 
   it 'keeps what Galera knows of the others when mariadbd is stopped' do
     is_expected.to contain_file(dropin)
-      .with_content(%r{^ExecStop=-/usr/local/lib/galera/mark-datadir stopping \$MAINPID$})
+      .with_content(%r{^ExecStop=-/usr/local/lib/galera/galera-unit stopping \$MAINPID$})
   end
 
   it 'makes a transfer fail that is to be encrypted, if stunnel was removed or SELinux denies it' do
@@ -56,14 +56,34 @@ RSpec.describe 'galera' do
 
   it 'puts the program there before the drop-in that names it' do
     is_expected.to contain_file('/usr/local/lib/galera/start-mariadbd')
-      .with_mode('0755').that_comes_before("File[#{start}]")
+      .with_mode('0755').that_comes_before("File[#{start}]").that_requires('File[/usr/local/lib/galera/galera-unit]')
+  end
+
+  { 'x86_64' => 'bin', 'arm64' => 'bin/aarch64', 'aarch64' => 'bin/aarch64' }.each do |processor, folder|
+    context "on #{processor}" do
+      let(:facts) { { 'os' => { 'family' => 'Debian', 'architecture' => processor } } }
+
+      it do
+        is_expected.to contain_file('/usr/local/lib/galera/galera-unit')
+          .with_source("puppet:///modules/galera/#{folder}/galera-unit")
+      end
+    end
   end
 
   # A run with a cached catalog must not fail because the server is down.
-  it 'needs nothing of the server but the catalog' do
-    sources = catalogue.resources.select { |resource| resource.type == 'File' && resource[:source] }
-    expect(sources).to be_empty
-    is_expected.to contain_file('/usr/local/lib/galera/start-mariadbd').with_content(/\A#!/)
+  context 'with the checksum of galera-unit' do
+    let(:node) { 'with-checksum.example.com' } # catalogs are cached
+
+    it 'needs nothing of the server but the catalog, once it has the program' do
+      Tempfile.create do |checksum|
+        File.write(checksum, 'a' * 64)
+        allow(Puppet::Parser::Files).to receive(:find_file).and_call_original
+        allow(Puppet::Parser::Files).to receive(:find_file).with(/galera-unit\.sha256/, anything).and_return(checksum.path)
+        sources = catalogue.resources.select { |resource| resource.type == 'File' && resource[:source] }
+        expect(sources.map { |file| file[:checksum_value] }).to eq(['a' * 64])
+      end
+      is_expected.to contain_file('/usr/local/lib/galera/start-mariadbd').with_content(/\A#!/)
+    end
   end
 
   it 'tells systemd only when the drop-in changed' do
@@ -74,7 +94,6 @@ RSpec.describe 'galera' do
   it "has the server found by the unit's own file, wherever its package put it" do
     is_expected.to contain_file(dropin).with_content(/^Environment=GALERA_UNIT_FILE=%y$/)
                                        .without_content(/GALERA_MARIADBD/)
-    is_expected.to contain_file('/usr/local/lib/galera/find-mariadbd').with_mode('0755')
   end
 
   context 'with SELinux' do
@@ -82,7 +101,7 @@ RSpec.describe 'galera' do
 
     it 'has a shell start mariadbd, which then has a domain of its own, and lets that read the key' do
       is_expected.to contain_file(dropin)
-        .with_content(%r{^ExecCondition=/bin/sh /usr/libexec/galera/fit-datadir$})
+        .with_content(%r{^ExecCondition=/usr/libexec/galera/galera-unit fit })
       is_expected.to contain_file(start)
         .with_content(%r{^ExecStart=/bin/sh /usr/libexec/galera/start-mariadbd \$MYSQLD_OPTS})
     end

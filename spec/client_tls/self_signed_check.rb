@@ -24,7 +24,7 @@ RSpec.describe 'the self-signed certificate for clients' do
 
   def offered(*arguments)
     command = PuppetX::Galera::ServerCommand.new('mariadb')
-    command.run_beside('sh', command.script('self-signed-tls'), 'mariadbd', *arguments).out.chomp
+    command.run_beside(command.script('galera-unit'), 'certificate', *arguments).out.chomp
   end
 
   before(:context) do

@@ -8,6 +8,7 @@
 require 'fileutils'
 require 'open3'
 require 'timeout'
+require_relative '../support/unit_programs'
 
 RSpec.describe 'guard-events' do
   def run(*command, **options)
@@ -20,7 +21,7 @@ RSpec.describe 'guard-events' do
   end
 
   def guard(step)
-    run(File.expand_path('../../files/guard-events', __dir__), step, @pid.to_s, chdir: '/var/lib/mysql')
+    run(UnitPrograms.path('guard-events'), step, @pid.to_s, chdir: '/var/lib/mysql')
   end
 
   def transfer

@@ -36,6 +36,7 @@ RSpec.describe '--noop' do
       [:emergency_start, [], { prepare: true }, dry_run],
       [:emergency_start, [line], { yes: true }, dry_run],
       [:exclude, [cluster, db3], { yes: true }, dry_run],
+      [:explain_start, [], {}, /would join the cluster/, :fake_unit],
       [:forget_replica, [cluster, 'db4'], { yes: true }, dry_run, :report_replica],
       [:history, [cluster], { commands: true }, /no entries/],
       [:maintenance, [cluster, db3, 'on'], { reason: 'disks', yes: true }, dry_run],
@@ -154,6 +155,12 @@ RSpec.describe '--noop' do
   define_method(:fake_machine) do
     allow(galera::Disk).to receive(:room).and_return(1)
     allow_any_instance_of(galera::Backup::Sizing).to receive(:setting)
+  end
+
+  def fake_unit
+    answer = PuppetX::Galera::Command::Result.new(status: 0, out: "The server would join the cluster\n", err: '')
+    allow(Process).to receive(:uid).and_return(0)
+    allow_any_instance_of(PuppetX::Galera::ServerCommand).to receive(:ask_unit).with('explain').and_return(answer)
   end
 
   def keep_copy

@@ -11,7 +11,7 @@ RSpec.shared_context 'with acts' do
   let(:server) do
     instance_double(PuppetX::Galera::Server, status: no_answer, datadir: directory, execute: '', error_log: '/a/b.log',
                                              command: PuppetX::Galera::ServerCommand.new('mariadb'),
-                                             coordinator_log: nil, options: [], missing_folders: [], client: client)
+                                             options: [], missing_folders: [], client: client)
   end
   let(:client) { instance_double(PuppetX::Galera::Client, admitted: PuppetX::Galera::Client::Login.new(options: [])) }
   let(:unit) do

@@ -8,6 +8,7 @@ require 'open3'
 require 'timeout'
 require 'puppet_x/galera/mariadb/server'
 require 'puppet_x/galera/transfer/sst_account'
+require_relative 'unit_programs'
 
 # Real members that start by the module's scripts, without systemd. Only for tools/with-mariadb. db1 is the donor, and
 # has the machine's own folders. Each other member sees folders of its own at the same paths.
@@ -39,6 +40,7 @@ class TransferCluster
       FileUtils.install(file, "#{LIBEXEC}/#{File.basename(file).sub(/\A(?!openssl)(.*)-for-sst/, 'sst/\1')}",
                         mode: 0o755)
     end
+    FileUtils.install(UnitPrograms::BUILT, LIBEXEC, mode: 0o755)
   end
 
   # +settings+: of all servers, and their provider's `repl.` options. +older+: the members with the older MariaDB.
@@ -124,7 +126,7 @@ class TransferCluster
 
   # What the unit records after a failed start
   def failure(number)
-    system({ 'SERVICE_RESULT' => 'signal', 'INVOCATION_ID' => '1' }, *on(number), "#{LIBEXEC}/pace-transfers",
+    system({ 'SERVICE_RESULT' => 'signal', 'INVOCATION_ID' => '1' }, *on(number), "#{LIBEXEC}/galera-unit",
            'stopped', err: File::NULL, exception: true)
     JSON.parse(File.read(path(number, '/var/lib/galera-member/status/transfer.json')))
   end

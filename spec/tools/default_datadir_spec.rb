@@ -2,15 +2,20 @@
 
 require 'open3'
 require_relative '../support/privileges'
+require_relative '../support/unit_programs'
 
-# The real script, with an empty /var/lib and a fake program that only contains its built-in directory.
+# With an empty /var/lib, and a fake server that has no options and contains its built-in directory.
 # It is not in spec/unit, because the chroot of tools/test-on allows no user namespace.
-RSpec.describe 'default-datadir', skip: Privileges.lack(:user_namespaces) do
+RSpec.describe 'the data directory of a server whose options name none', skip: Privileges.lack(:user_namespaces) do
   def default_datadir(built_in:, existing:)
-    script = File.expand_path('../../files/default-datadir', __dir__)
-    setup = 'mount -t tmpfs none /var/lib; cd /var/lib; printf "\\0/var/lib/%s/\\0" "$1" >fake; mkdir $2; sh "$0"'
-    Open3.capture2e({ 'GALERA_MARIADBD' => '/var/lib/fake' }, 'unshare', '--map-root-user', '--mount',
-                    'sh', '-ec', setup, script, built_in, existing).first.chomp
+    setup = <<~'SH'
+      mount -t tmpfs none /var/lib; cd /var/lib; mkdir -p $2; touch released
+      printf '#!/bin/sh\necho "wsrep-on FALSE" # /var/lib/%s/\n' "$1" >fake; chmod +x fake
+      "$0" explain
+    SH
+    Open3.capture2e({ 'GALERA_MARIADBD' => '/var/lib/fake', 'GALERA_STATE_DIR' => '/var/lib' }, 'unshare',
+                    '--map-root-user', '--mount', 'sh', '-ec', setup, UnitPrograms.path, built_in, existing)
+         .first[%r{(/var/lib/\w+)/galera\.cache}, 1]
   end
 
   it "is forky's directory for forky's server" do

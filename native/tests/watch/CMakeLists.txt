@@ -9,7 +9,7 @@ plan_test(watch PARTS 4
           run_conditions_test.cc status_files_test.cc systemd_test.cc teller_test.cc watcher_test.cc client_probe_test.cc stall_meter_test.cc
           long_work_test.cc election_test.cc binlog_filters_test.cc client_sockets_test.cc proxies_test.cc
           start_counter_test.cc account_meter_test.cc keepalive_test.cc disk_meter_test.cc duties_test.cc fault_history_test.cc
-          stop_notice_test.cc silence_meter_test.cc fence_witness_test.cc gcache_file_test.cc departures_test.cc saved_view_test.cc
+          stop_notice_test.cc silence_meter_test.cc fence_witness_test.cc departures_test.cc saved_view_test.cc
           read_lock_meter_test.cc
           port_probe_test.cc isolation_meter_test.cc lock_meter_test.cc recorded_poll.cc writer_table_test.cc
           galera_links_test.cc table_store_test.cc wait_exemption_test.cc

@@ -13,7 +13,7 @@
 
 namespace plan::watch {
 
-// The data with which files/start-mariadbd has started a server
+// The data with which galera-unit has started a server
 struct StartPosition {
   std::string state_uuid;
   std::int64_t seqno = -1;

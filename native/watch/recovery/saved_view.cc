@@ -1,39 +1,23 @@
 #include "watch/recovery/saved_view.h"
 
 #include <algorithm>
-#include <array>
-#include <sstream>
 
-#include <fcntl.h>
-#include <unistd.h>
-
-#include "base/descriptor.h"
+#include "datadir/data_files.h"
+#include "datadir/view.h"
 #include "watch/system/galera_links.h"
 #include "watch/system/log.h"
 #include "watch/system/port_probe.h"
 
 namespace plan::watch {
-namespace {
 
-// The server's account can put a link or a pipe in its place.
-std::string small_file(const std::filesystem::path& path) {
-  const Descriptor file(::open(path.c_str(), O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC));
-  std::array<char, 16384> text{};
-  const ssize_t size = file.valid() ? ::read(file.get(), text.data(), text.size()) : 0;
-  return {text.data(), static_cast<std::size_t>(std::max(size, ssize_t{0}))};
-}
-
-}  // namespace
-
-std::optional<SavedView> read_saved_view(const std::filesystem::path& datadir) {
-  std::istringstream lines(small_file(datadir / "gvwstate.dat"));
-  SavedView view;
-  for (std::string line; std::getline(lines, line);) {
-    if (line.starts_with("view_id:")) view.id = printable(line);
-    if (line.starts_with("member:")) ++view.size;
-    if (line == "#vwend") return view;
+std::optional<SavedView> read_saved_view(const std::filesystem::path& directory) {
+  try {
+    const auto view = datadir::parse_view(datadir::Directory(directory).read(datadir::kView).value_or(""));
+    if (!view.has_end) return std::nullopt;
+    return SavedView{printable(view.id.substr(0, view.id.size() - 1)), std::ssize(view.members)};
+  } catch (const datadir::FileError&) {
+    return std::nullopt;  // Galera cannot restore it either, and galera-unit names the cause
   }
-  return std::nullopt;
 }
 
 std::optional<std::int64_t> saved_seqno(const std::filesystem::path& datadir) {

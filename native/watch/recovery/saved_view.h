@@ -22,7 +22,7 @@ struct SavedView {
 };
 
 // Nothing after a clean stop.
-[[nodiscard]] std::optional<SavedView> read_saved_view(const std::filesystem::path& datadir);
+[[nodiscard]] std::optional<SavedView> read_saved_view(const std::filesystem::path& directory);
 
 // The seqno in grastate.dat. A running server has one there only while Galera is paused.
 [[nodiscard]] std::optional<std::int64_t> saved_seqno(const std::filesystem::path& datadir);

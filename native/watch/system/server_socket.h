@@ -1,4 +1,4 @@
-// The Unix socket on which a database server listens, as the kernel knows it: nobody's settings are read for it.
+// The sockets of a database server, as the kernel knows them.
 #pragma once
 
 #include <functional>
@@ -9,14 +9,12 @@
 #include <vector>
 
 #include "base/descriptor.h"
+#include "datadir/listener.h"
 
 namespace plan::watch {
 
-// Its path; nothing while the process listens on none, or is gone.
-[[nodiscard]] std::optional<std::string> server_socket(int pid);
-
-// All sockets that the process has open: their descriptors, by inode.
-[[nodiscard]] std::map<std::string, int> sockets_of(int pid);
+using datadir::server_socket;
+using datadir::sockets_of;
 
 // Passes a copy of each to `use`. A process or socket that has just gone is no error. It needs Linux 5.6.
 [[nodiscard]] std::error_code copy_sockets(int pid, const std::function<void(Descriptor)>& use);

@@ -7,6 +7,7 @@
 #include <fstream>
 #include <set>
 
+#include "datadir/options.h"
 #include "watch/system/log.h"
 
 namespace plan::watch {
@@ -30,14 +31,9 @@ std::vector<std::string> server_options(int pid) {
 bool filters_schema(const std::vector<std::string>& options, const std::string& schema) {
   std::set<std::string> only, ignored;
   for (const std::string& option : options) {
-    const auto equals = option.find('=');
-    if (equals == std::string::npos) continue;
-    std::string name = option.substr(0, equals);
-    std::ranges::replace(name, '_', '-');
-    if (name.starts_with("--loose-")) name.erase(2, std::strlen("loose-"));
-    // The server accepts abbreviations.
-    if (name.starts_with("--binlog-do")) only.insert(option.substr(equals + 1));
-    if (name.starts_with("--binlog-ig")) ignored.insert(option.substr(equals + 1));
+    const datadir::Option setting(option);
+    if (setting.value && setting.sets("binlog_do_db", "binlog_do")) only.insert(*setting.value);
+    if (setting.value && setting.sets("binlog_ignore_db", "binlog_ig")) ignored.insert(*setting.value);
   }
   return only.empty() ? ignored.contains(schema) : !only.contains(schema);
 }

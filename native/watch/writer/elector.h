@@ -27,7 +27,7 @@ class Elector {
  public:
   static constexpr std::string_view kPath = "/writer";
   static constexpr std::string_view kMembersPath = "/writer/confirm";  // what other members ask
-  static constexpr std::string_view kNamePath = "/writer/name";        // what files/start-mariadbd asks
+  static constexpr std::string_view kNamePath = "/writer/name";        // what galera-unit asks
 
   struct Member {
     std::optional<Seen> seen;

@@ -2,6 +2,7 @@
 
 require 'open3'
 require 'tmpdir'
+require_relative '../../support/unit_programs'
 
 # The real script. Server and client are fakes; the lab scenario replica-takes-transfer has real ones.
 RSpec.describe 'guard-replica' do
@@ -18,8 +19,7 @@ RSpec.describe 'guard-replica' do
 
   def guard(*arguments)
     environment = { 'PATH' => "#{directory}:#{ENV.fetch('PATH')}", 'GALERA_STATE_DIR' => directory }
-    script = File.expand_path('../../../files/guard-replica', __dir__)
-    Open3.capture2e(environment, script, *arguments, chdir: directory).last.success?
+    Open3.capture2e(environment, UnitPrograms.path('guard-replica'), *arguments, chdir: directory).last.success?
   end
 
   # Whether the channels were started, and the status files
@@ -27,13 +27,6 @@ RSpec.describe 'guard-replica' do
     guard('joining')
     IO.popen(['sh', '-c', 'read -r _', 'sh', option], 'w', chdir: directory) { |one| guard('ready', one.pid.to_s) }
     [File.exist?("#{directory}/statements"), Dir.glob('*', base: "#{directory}/status")]
-  end
-
-  %w[master.info multi-master.info].each do |file|
-    it "finds channels in #{file}" do
-      FileUtils.touch("#{directory}/#{file}")
-      expect { File.write("#{directory}/#{file}", "a\n") }.to change { guard('has-channels', 'master.info') }.to(true)
-    end
   end
 
   it 'starts the channels, unless the site has set skip_slave_start' do

@@ -135,7 +135,7 @@ RSpec.describe 'The type galera_bootstrap' do
               resource(:galera_observe).plan_data['transfer_interrupted']]
     end
     bootstrap(new_history: true)
-    expect(seen).to eq(["version: 2.1\nuuid:    #{PuppetX::Galera::Datadir::NULL_UUID}\nseqno:   -1\n" \
+    expect(seen).to eq(["version: 2.1\nuuid:    #{PuppetX::Galera::Server::NULL_UUID}\nseqno:   -1\n" \
                         "safe_to_bootstrap: 1\n", boot_id, false])
   end
 

@@ -62,7 +62,7 @@ RSpec.describe 'The type galera_member' do
   end
 
   it 'puts a view aside that the server had not applied, and still takes interrupted DDL for what it is' do
-    { 'grastate.dat' => "uuid: #{PuppetX::Galera::Datadir::NULL_UUID}\nseqno: -1\n", 'galera-ready' => '',
+    { 'grastate.dat' => "uuid: #{PuppetX::Galera::Server::NULL_UUID}\nseqno: -1\n", 'galera-ready' => '',
       'gvwstate.dat' => "view_id: 3 a 5\n" }.each { |name, text| File.write("#{directory}/#{name}", text) }
     components = instance_double(PuppetX::Galera::Components, unapplied_view?: true)
     allow(PuppetX::Galera::Components).to receive(:new).and_return(components)

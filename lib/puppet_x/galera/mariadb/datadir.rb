@@ -6,6 +6,7 @@ require_relative '../system/data_file'
 require_relative '../system/client_words'
 require_relative '../system/command'
 require_relative '../system/durable'
+require_relative 'datadir_library'
 require_relative 'user_data'
 
 module PuppetX
@@ -13,23 +14,9 @@ module PuppetX
     # The data directory of a mariadbd, read from outside: what its files say while no server answers.
     class Datadir
       DEFAULT = '/var/lib/mysql'
-      NULL_UUID = '00000000-0000-0000-0000-000000000000'
       # The schemas that every installation has, and that hold nothing of a user's unless somebody put it there.
       SYSTEM_SCHEMAS = %w[mysql sys performance_schema information_schema].freeze
-      NEW_GRASTATE = "# GALERA saved state\nversion: 2.1\nuuid:    %s\nseqno:   %d\nsafe_to_bootstrap: 1\n"
-      GRASTATE = 'grastate.dat'
-      GCACHE = 'galera.cache'
-      # Left by the state transfer scripts while a transfer is under way.
-      TRANSFER_FILES = %w[sst_in_progress .sst].freeze
       WITNESS = 'galera-snapshot'
-      INCARNATION = 'galera-incarnation'
-      # What Galera writes of the last primary view, and what the unit keeps of that at a stop in order.
-      VIEW = 'gvwstate.dat'
-      KEPT_VIEW = 'galera-last-view'
-      # Galera renames this to VIEW without syncing the directory, so a power cut can undo the rename.
-      NEW_VIEW = 'gvwstate.dat.tmp'
-      RECOVERED = /WSREP:\ Recovered\ position:\s*
-                   (?<whole>(?<uuid>\h{8}-\h{4}-\h{4}-\h{4}-\h{12}):(?<seqno>-?\d+)\S*)/x.freeze
       RECOVERY_STALL = Command::Stall.new(600).freeze
       # Recovery reads InnoDB's own record and joins nothing, but mariadbd refuses to begin unless Galera is configured;
       # a member that is held may have no configuration yet, so all that it insists on is given here.
@@ -81,62 +68,57 @@ module PuppetX
         !user_schemas.empty?
       end
 
+      # What the files mean now: the fields of DataState in native/datadir/classify.h.
+      def state
+        call(:inspect)
+      end
+
       def transfer_files?
-        TRANSFER_FILES.any? { |name| File.exist?(File.join(path, name)) }
+        state['has_transfer_files']
       end
 
       # How many were in the last primary view, which Galera wrote down and tries to restore when it starts. nil after a
       # clean stop.
       def last_view
-        view(view_name)&.length unless view_name == KEPT_VIEW
+        now = state
+        now['companions']&.length if now['has_galeras_view']
       end
 
       # The names that Galera gave to this node and to those who were Primary with it last, its own first; nil when that
       # is not known.
       def companions
-        view(view_name)
+        state['companions']
       end
 
       # The source of `companions`: 'galera' for Galera's own file, or 'stop' for the copy from the server's last stop.
       # nil for an earlier copy, which later components may have followed.
       def view_record
-        return unless companions
-        return 'galera' unless view_name == KEPT_VIEW
+        now = state
+        return unless now['companions']
 
-        'stop' if DataFile.text(path, KEPT_VIEW).end_with?("#stopping\n")
-      rescue Errno::ENOENT # a starting server has just renamed it
-        nil
-      end
-
-      # The file with the newest record of a Primary component; it may not exist.
-      def view_name
-        return NEW_VIEW if view(NEW_VIEW)
-
-        File.exist?(File.join(path, VIEW)) ? VIEW : KEPT_VIEW
+        now['has_galeras_view'] ? 'galera' : ('stop' if now['view_is_from_stop'])
       end
 
       # The server then joins as a new node, and Galera does not try to restore its last component.
       def put_view_aside
-        view = File.join(path, VIEW)
-        File.rename(view, File.join(path, KEPT_VIEW)) if File.exist?(view)
+        call(:put_view_aside)
       end
 
-      # grastate.dat as a Hash, or nil when there is none.
-      def grastate
-        text = DataFile.text(path, GRASTATE)
-        text.scan(/^(\w+):\s*(\S+)/).to_h
-      rescue Errno::ENOENT, Errno::ENOTDIR
-        nil
+      def grastate?
+        state['has_grastate']
+      end
+
+      def zero_uuid?
+        state['has_zero_uuid']
       end
 
       # What grastate.dat says; uuid nil and seqno -1 for what it does not know.
       def recorded_position
-        state = grastate || {}
-        position(state['uuid'], state['seqno'])
+        Position.new(*state.values_at('uuid', 'seqno'))
       end
 
       def safe_to_bootstrap?
-        (grastate || {})['safe_to_bootstrap'] == '1'
+        state['safe_to_bootstrap']
       end
 
       # Lets mariadbd itself accept a new cluster here. Only whoever holds a grant may call it. Data whose grastate.dat
@@ -144,43 +126,54 @@ module PuppetX
       # it is told its +uuid+ again, if it has one.
       def allow_bootstrap(uuid = nil)
         if uuid && recorded_position.uuid.nil?
-          create_grastate(uuid, -1, File.stat(path))
+          call(:create_grastate, uuid, -1)
         else
-          change_grastate(/^safe_to_bootstrap:.*$/ => 'safe_to_bootstrap: 1')
+          call(:set_safe_to_bootstrap, true)
         end
       end
 
       # Gives up the state UUID: the next new cluster here gets another one, over the same data; who joins takes all
       # from the others.
       def forget_history
-        change_grastate(/^uuid:.*$/ => "uuid:    #{NULL_UUID}", /^seqno:.*$/ => 'seqno:   -1')
+        call(:forget_state_uuid)
       end
 
       # Galera then takes the position from the server's arguments, and without one it requests a full state transfer.
       def forget_seqno
-        change_grastate(/^seqno:.*$/ => 'seqno:   -1')
+        call(:forget_seqno)
       end
 
       # Data that was in no cluster is that with which the one of +uuid+ began.
-      def begin_history(uuid, owner)
-        create_grastate(uuid, 0, owner)
+      def begin_history(uuid)
+        call(:create_grastate, uuid, 0)
       end
 
       # It is a member like any other: others have gone on from there.
       def settle_history
-        change_grastate(/^safe_to_bootstrap:.*$/ => 'safe_to_bootstrap: 0')
+        call(:set_safe_to_bootstrap, false)
         forget_cache
       end
 
       # What Galera keeps to send to others. It may hold what was sent to nobody else; a member that joins would take
       # that for what it is sent, and fail each time.
       def forget_cache
-        Durable.unlink(File.join(path, GCACHE))
+        Durable.unlink(gcache)
+      end
+
+      def gcache
+        call(:gcache_file)
       end
 
       # Data that was in no cluster after all
       def leave_history
-        [GRASTATE, GCACHE].each { |name| Durable.unlink(File.join(path, name)) }
+        call(:remove_history)
+        forget_cache
+      end
+
+      # See native/datadir/coordinator_log.h. No server may run meanwhile.
+      def remove_unused_coordinator_log(options)
+        file = call(:remove_unused_coordinator_log, *options) or return
+        Puppet.notice("removed #{file}: it lists no transaction, and mariadbd would not start with it")
       end
 
       # The position InnoDB recovers to, by a run of mariadbd that ends by itself. No server may run meanwhile.
@@ -189,10 +182,10 @@ module PuppetX
       def recover_position(command, runner: Command, options: [])
         result = command.run(last: ["--datadir=#{path}", "--socket=#{RECOVERY_SOCKET}", *RECOVERY_OPTIONS, *options],
                              timeout: RECOVERY_STALL, runner: runner)
-        found = RECOVERED.match(result.err) || RECOVERED.match(result.out)
+        found = DatadirLibrary.call(:recovered_position, "#{result.out}\n#{result.err}")
         if result.ok? && found
-          yield found[:whole] if block_given?
-          return parse_position(found[:whole])
+          yield found if block_given?
+          return parse_position(found)
         end
 
         @recovery_error = first_errors(result)
@@ -204,8 +197,8 @@ module PuppetX
 
       # +text+: UUID:SEQNO, which a GTID may follow.
       def parse_position(text)
-        uuid, seqno = text.split(/[:,]/)
-        position(uuid, seqno).tap { |found| found.zero_seqno = seqno.to_i if uuid == NULL_UUID && seqno.to_i >= 0 }
+        uuid, seqno, zero = DatadirLibrary.call(:position, text).values_at('uuid', 'seqno', 'has_zero_uuid')
+        Position.new(uuid, uuid ? seqno : -1).tap { |found| found.zero_seqno = seqno if zero && seqno >= 0 }
       end
 
       # A snapshot's trace in the data directory itself: it goes when the directory is recreated.
@@ -221,13 +214,11 @@ module PuppetX
 
       # The incarnation of the member that was last Synced with this data, or nil. A state transfer may remove it.
       def incarnation
-        DataFile.text(path, INCARNATION).strip
-      rescue Errno::ENOENT, Errno::ENOTDIR
-        nil
+        state['incarnation']&.scrub('?')
       end
 
       def leave_incarnation(id)
-        Durable.write(File.join(path, INCARNATION), "#{id}\n", mode: 0o644, owner: File.stat(path))
+        call(:note_incarnation, id)
       end
 
       # Bytes on disk, for the progress of a state transfer. Files come and go meanwhile.
@@ -248,36 +239,8 @@ module PuppetX
         ClientWords.without_values(errors.join('; '))[0, 400]
       end
 
-      # nil when there is no such file, or an unfinished one. A server that starts again after a crash keeps its name
-      # but for the fourth part, which counts such starts.
-      def view(name)
-        text = DataFile.text(path, name)
-        own = text[/^my_uuid: *(\S+)/, 1]
-        return unless own && text.match?(/^member:.*#vwend/m)
-
-        [own, *text.scan(/^member: *(\S+)/).flatten].map { |uuid| uuid.sub(/-\h{4}(?=-\h{12}\z)/, '') }.uniq
-      rescue Errno::ENOENT, Errno::ENOTDIR
-        nil
-      end
-
-      # By pattern, what stands there instead. Where there is no such file, there is no history.
-      def change_grastate(changes)
-        file = File.join(path, GRASTATE)
-        text, owner = DataFile.open(path, GRASTATE) { |io| [io.read, io.stat] }
-        changed = changes.reduce(text) { |so_far, (line, other)| so_far.gsub(line, other) }
-        Durable.write(file, changed, mode: owner.mode & 0o777, owner: owner) if changed != text
-      rescue Errno::ENOENT
-        nil
-      end
-
-      def create_grastate(uuid, seqno, owner)
-        Durable.write(File.join(path, GRASTATE), format(NEW_GRASTATE, uuid, seqno), mode: 0o660, owner: owner)
-      end
-
-      def position(uuid, seqno)
-        known = uuid.to_s.match?(/\A\h{8}(-\h{4}){3}-\h{12}\z/) && uuid != NULL_UUID
-        number = seqno.to_s.match?(/\A-?\d+\z/) ? seqno.to_i : -1
-        Position.new(known ? uuid : nil, known ? [number, -1].max : -1)
+      def call(function, *arguments)
+        DatadirLibrary.call(function, path, *arguments)
       end
     end
   end

@@ -1,5 +1,7 @@
 # frozen_string_literal: true
 
+require_relative 'datadir_library'
+
 module PuppetX
   module Galera
     # One option of MariaDB, as an argument (`--Loose-skip-log-bin=1`) or a line of an option file spells it.
@@ -12,9 +14,9 @@ module PuppetX
       # nil without '='.
       attr_reader :value
 
-      # The last value that these arguments give to a setting, or nil. Empty ones do not count.
+      # The last value that these arguments give to a setting; nil if there is none, or if it is empty.
       def self.last_value(texts, name)
-        texts.reverse.map { |text| new(text) }.find { |one| one.name == name && one.value.to_s != '' }&.value
+        DatadirLibrary.call(:last_value, name, *texts) unless texts.empty?
       end
 
       def initialize(text)

@@ -6,7 +6,7 @@ require_relative 'spare_memory'
 module PuppetX
   module Galera
     # The buffer pool of a crash recovery that an agent runs. The memory may have shrunk since the member chose its
-    # pool, and files/fit-memory only helps the service.
+    # pool, and galera-unit only helps the service.
     module RecoveryPool
       # As the plan writes it. A pool that the user has set is never changed.
       CHOSEN = /\A--loose_innodb_buffer_pool_size=(\d+)M\z/.freeze

@@ -3,8 +3,8 @@
 require_relative 'client'
 require_relative '../system/command'
 require_relative 'datadir'
+require_relative 'datadir_library'
 require_relative 'error_log'
-require_relative 'listener'
 require_relative 'missing_folders'
 require_relative 'server_command'
 require_relative 'option'
@@ -117,7 +117,7 @@ module PuppetX
       # That of the running server, or else the one that the next server will have.
       def socket
         @socket ||= File.expand_path(configured('socket') || @command.preset('socket') || DEFAULT_SOCKET, datadir)
-        (@listener ||= Listener.new(@command.main_pid)).path(@socket) || @socket
+        listening_socket || @socket
       end
 
       # Of the running server; 0 if its file is missing.
@@ -132,14 +132,7 @@ module PuppetX
       end
 
       def datadir
-        configured('datadir') || (@built_in_datadir ||= built_in_datadir)
-      end
-
-      # The file of the transaction coordinator; nil for the default.
-      def coordinator_log
-        configured('log_tc')
-      rescue Unreadable
-        nil # the server does not start with such settings, and says why
+        @datadir ||= configured('datadir') || DatadirLibrary.call(:datadir, @command.program)
       end
 
       # The file in which it says what goes on; nil where that is the journal, or not known.
@@ -167,10 +160,13 @@ module PuppetX
 
       private
 
-      # See files/default-datadir.
-      def built_in_datadir
-        other = '/var/lib/mariadb'
-        File.directory?(other) && Command.run('grep', '-qaF', other, command.program).ok? ? other : Datadir::DEFAULT
+      # nil if the process has ended, or does not listen yet.
+      def listening_socket
+        pid = @command.main_pid
+        return unless File.directory?("/proc/#{pid}")
+
+        @listening_socket ||= DatadirLibrary.call(:server_socket, pid, @socket)
+                                            .then { |path| path if path && File.socket?(path) }
       end
 
       # A server that was killed leaves its socket behind, and who waits for the next one asks many times.

@@ -5,6 +5,7 @@ require 'shellwords'
 require_relative 'unit'
 require_relative '../system/account'
 require_relative '../system/command'
+require_relative 'datadir_library'
 require_relative 'server_program'
 
 module PuppetX
@@ -46,7 +47,7 @@ module PuppetX
 
         front, others = (given || arguments).partition { |argument| argument.match?(IN_FRONT) }
         result = run(*front, '--print-defaults', last: others)
-        result.ok? ? result.out.lines.last.to_s.strip.split(/\s+(?=--)/) : result
+        result.ok? ? DatadirLibrary.call(:split_options, result.out) : result
       end
 
       # The option files with which it begins: those that are there include others.
@@ -83,13 +84,20 @@ module PuppetX
         return variables['GALERA_MARIADBD'] if variables['GALERA_MARIADBD']
         return words.first if ServerProgram::NAMES.include?(File.basename(words.first.to_s))
 
-        ServerProgram.of_unit(unit['FragmentPath'].to_s) || ServerProgram.path
+        DatadirLibrary.call(:program_in_unit, unit['FragmentPath']) || ServerProgram.path
       end
 
-      # The words that put a command under files/run-recovery. It is missing until the catalog has installed it.
+      # The words that end a crash recovery if it spins. galera-unit is missing until the catalog has installed it.
       def recovery_wrapper
-        path = script('run-recovery')
-        path ? ['bash', path] : []
+        path = script('galera-unit')
+        path ? [path, 'recover'] : []
+      end
+
+      # Runs a command of galera-unit as the unit would. nil if that is not installed.
+      def ask_unit(command)
+        path = script('galera-unit') or return
+        run_beside(path, command, *arguments, env: variables.select { |name, _| name.start_with?('GALERA_') }
+                                                            .merge('GALERA_MARIADBD' => program))
       end
 
       # The path of what the module has installed beside start-mariadbd, or nil.

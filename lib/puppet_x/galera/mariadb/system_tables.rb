@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../system/data_file'
+require_relative 'datadir_library'
 require_relative 'release'
 
 module PuppetX
@@ -16,9 +17,6 @@ module PuppetX
       # mariadb-upgrade always rewrites the first table, and never the second.
       REWRITTEN = 'proc'
       KEPT = 'gtid_slave_pos'
-      FRM_MAGIC = "\xFE\x01".b.freeze
-      FRM_HEADER_BYTES = 64
-      FRM_VERSION_OFFSET = 51
 
       def initialize(datadir)
         @datadir = datadir
@@ -49,16 +47,9 @@ module PuppetX
       end
 
       # For data from a backup, which lacks the file. Debian would run mariadb-upgrade at the next start, and a power
-      # cut soon after that destroys the Aria tables that it rewrites. +files+: the owner's AccountFiles.
-      def record_version(files)
-        version = version_of(REWRITTEN)
-        return if info || !version
-
-        path = File.join(@datadir, version.first < 11 ? INFO_FILES.first : INFO_FILES.last)
-        files.open(path, File::WRONLY | File::CREAT | File::EXCL) do |file|
-          file.write("#{version.join('.')}-MariaDB")
-          file.fsync
-        end
+      # cut soon after that destroys the Aria tables that it rewrites.
+      def record_version
+        DatadirLibrary.call(:record_version, @datadir)
       end
 
       private
@@ -69,16 +60,7 @@ module PuppetX
       end
 
       def writer_of(table)
-        version = version_of(table)
-        Release.new(*version.first(2)) if version
-      end
-
-      def version_of(table)
-        header = read("mysql/#{table}.frm", FRM_HEADER_BYTES).to_s.b
-        return unless header.start_with?(FRM_MAGIC) && header.size == FRM_HEADER_BYTES
-
-        version = header[FRM_VERSION_OFFSET, 4].unpack1('V')
-        [version / 10_000, version / 100 % 100, version % 100]
+        Release.parse(DatadirLibrary.call(:table_version, @datadir, table))
       end
 
       # The newer name counts if both are there.

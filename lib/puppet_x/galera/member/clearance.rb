@@ -8,7 +8,7 @@ module PuppetX
   module Galera
     module Gate
       # Clears a member's data for a start that joins the cluster. Either the cluster has all its rows, or it is kept
-      # aside first, or an operator has agreed to lose it. files/guard-datadir refuses the starts that need this.
+      # aside first, or an operator has agreed to lose it. native/unit/start_rule.cc refuses the starts that need this.
       class Clearance
         # +replace+: the plan wants a full state transfer. +keep+: :always, :if_possible or :never.
         def initialize(datadir, verdict:, copies:, replace:, keep:)

@@ -4,7 +4,6 @@ require 'json'
 require_relative '../mariadb/unit'
 require_relative '../system/command'
 require_relative '../mariadb/datadir'
-require_relative '../system/durable'
 
 module PuppetX
   module Galera
@@ -16,7 +15,6 @@ module PuppetX
       # When the unit last began to start, and when it last became ready, in microseconds of this boot.
       BEGAN = 'InactiveExitTimestampMonotonic'
       READY = 'ActiveEnterTimestampMonotonic'
-      TRACES = [Datadir::GRASTATE, Datadir::GCACHE, Datadir::VIEW, Datadir::NEW_VIEW, Datadir::KEPT_VIEW].freeze
 
       def self.now
         Process.clock_gettime(Process::CLOCK_MONOTONIC, :microsecond)
@@ -39,7 +37,7 @@ module PuppetX
 
       # No server may run meanwhile.
       def clear
-        TRACES.each { |name| Durable.unlink(File.join(@datadir.path, name)) }
+        @datadir.leave_history
       end
 
       private

@@ -91,7 +91,7 @@ module PuppetX
       end
 
       def entries
-        names = Dir.children(source).grep_v(/\A\.(snapshot|galera-)/) - [Datadir::GCACHE, 'lost+found']
+        names = Dir.children(source).grep_v(/\A\.(snapshot|galera-)/) - ['galera.cache', 'lost+found']
         names.map { |name| File.join(source, name) }
       end
 

@@ -6,7 +6,7 @@ require_relative 'kept_copies'
 module PuppetX
   module Galera
     module Gate
-      # Tables that Galera does not replicate, which files/guard-datadir saved before a full state transfer.
+      # Tables that Galera does not replicate, which galera-unit saved before a full state transfer.
       module LocalTables
         ARCHIVES = 'galera-local-tables-*.log'
 

@@ -26,13 +26,17 @@ module PuppetX
         of_member
       rescue Errno::EACCES, Server::Unreadable
         raise if Process.uid.zero?
+      rescue Plan::Native::Missing
+        nil # on a member, the plan's resource reports that
       end
 
       private
 
       def of_member
+        return nil unless ServerProgram.installed? || File.directory?(ServerCommand::MEMBER_STATE)
+
         datadir = Datadir.new(@server.datadir)
-        return nil unless datadir.grastate
+        return nil unless datadir.grastate?
 
         status = @server.status
         recorded = datadir.recorded_position

@@ -7,7 +7,6 @@ require 'securerandom'
 require_relative '../system/data_file'
 require_relative '../mariadb/datadir'
 require_relative '../mariadb/server_command'
-require_relative '../system/command'
 require_relative '../system/detached'
 require_relative '../system/durable'
 
@@ -44,8 +43,6 @@ module PuppetX
       FENCE_UNCHECKED = '/run/galera-member/fence-unchecked'
       DEFAULT_PATH = ServerCommand::MEMBER_STATE
       DEFAULT_RUN_PATH = '/run/galera-member'
-      # As start-mariadbd asks for it
-      LOG_AS_IT_IS = ['stat', '-c', '%i %s %.9Y %.9Z'].freeze
       GRANT_ID = /\A[A-Za-z0-9][A-Za-z0-9_.:-]{0,127}\z/.freeze
 
       attr_reader :path, :run_path
@@ -145,19 +142,13 @@ module PuppetX
 
       # Recovering the position takes seconds: the next start need not do it again where the data has not changed since.
       def leave_position(position, datadir)
-        log = Command.run(*LOG_AS_IT_IS, File.join(datadir, 'ib_logfile0'))
-        return unless log.ok?
-
         FileUtils.mkdir_p(@run_path, mode: 0o755)
-        Durable.write(File.join(@run_path, 'position'), "#{position}\n#{log.out}")
+        DatadirLibrary.call(:remember_position, @run_path, datadir, position)
       end
 
       # What #leave_position has left, if it still holds
       def known_position(datadir)
-        position, log = File.read(File.join(@run_path, 'position')).split("\n", 2)
-        position if log == Command.run(*LOG_AS_IT_IS, File.join(datadir, 'ib_logfile0')).out
-      rescue Errno::ENOENT
-        nil
+        DatadirLibrary.call(:remembered_position, @run_path, datadir)
       end
 
       def snapshot

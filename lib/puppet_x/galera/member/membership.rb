@@ -19,7 +19,7 @@ module PuppetX
 
         status = server.status
         status.sql != 'none' && (!status.disconnected? || places.any?(&:user_data?))
-      rescue SystemCallError, Server::Unreadable
+      rescue SystemCallError, Server::Unreadable, Plan::Native::Missing
         true
       end
     end

@@ -25,7 +25,7 @@ module PuppetX
         present = Datadir.new(@server.datadir)
         running = @unit.look.running?
         # A change of override_options restarts the member in its turn, and it then gets the data from the others.
-        return present if running && present.grastate && !@named
+        return present if running && present.grastate? && !@named
 
         Datadir.new(wanted).tap { |target| check(present, target, running) }
       end

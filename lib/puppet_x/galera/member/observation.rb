@@ -3,7 +3,6 @@
 require_relative 'job_record'
 require_relative '../system/command'
 require_relative 'components'
-require_relative '../mariadb/coordinator_log'
 require_relative 'data_marks'
 require_relative '../mariadb/datadir'
 require_relative '../mariadb/installed_version'
@@ -77,7 +76,7 @@ module PuppetX
       # +position+: that of a stopped server.
       def recorded_history(state_uuid, position)
         components = Components.new
-        own = @marks.ready? && [nil, @state.incarnation].include?(@datadir.incarnation)
+        own = @marks.own?(@state.incarnation)
         { 'components' => components.of(state_uuid, up_to: position),
           'departures' => components.departures(state_uuid, up_to: position, stopped_at: (position if own)) }
       end
@@ -147,7 +146,7 @@ module PuppetX
       # If an interrupted agent run has left a recovery running, that finishes first, and this one is short.
       def recover
         @state.await_recovery
-        CoordinatorLog.remove_unused(@datadir.path, @server.coordinator_log)
+        @datadir.remove_unused_coordinator_log(@server.options)
         known = @state.known_position(@datadir.path) unless @server.configured('innodb_log_group_home_dir')
         return @datadir.parse_position(known) if known
 
@@ -162,7 +161,7 @@ module PuppetX
         return false if !installed? || !@datadir.initialised? || @datadir.transfer_files?
 
         return true if @marks.interrupted_ddl? || @marks.restored?
-        return user_data || !@datadir.recorded_position.uuid.nil? if @datadir.grastate
+        return user_data || !@datadir.recorded_position.uuid.nil? if @datadir.grastate?
 
         user_data && (snapshot.nil? || !@datadir.incarnation.nil?)
       end
@@ -178,8 +177,7 @@ module PuppetX
       end
 
       def lost_identity?(user_data, snapshot)
-        state = @datadir.grastate
-        !state.nil? && state['uuid'] == Datadir::NULL_UUID && user_data && (snapshot.nil? || !@datadir.incarnation.nil?)
+        @datadir.zero_uuid? && user_data && (snapshot.nil? || !@datadir.incarnation.nil?)
       end
 
       # Such data counts as an interrupted transfer: it may be replaced, and only an operator starts with it.

@@ -8,7 +8,7 @@ require_relative '../system/owned_file'
 module PuppetX
   module Galera
     # The certificate with which a server before MariaDB 11.4 offers TLS to clients, if the site has none.
-    # files/self-signed-tls decides at each start whether the server gets it.
+    # native/unit/self_signed.cc decides at each start whether the server gets it.
     class SelfSignedCertificate
       FILE = 'tls/self-signed.pem'
       # With a shorter key, the server would not start under OpenSSL's security level 3.
@@ -44,10 +44,10 @@ module PuppetX
 
       # Whether the running server was started without it, and would get it by a restart.
       def needs_restart?
-        script = @command.script('self-signed-tls')
-        return false if script.nil? || File.binread("/proc/#{@command.main_pid}/cmdline").include?(FILE)
+        return false if File.binread("/proc/#{@command.main_pid}/cmdline").include?(FILE)
 
-        @command.run_beside('sh', script, @command.program, *@command.arguments).out.include?(FILE)
+        answer = @command.ask_unit('certificate')
+        !answer.nil? && answer.out.include?(FILE)
       rescue Errno::ENOENT, Errno::ESRCH
         false # the server has ended
       end

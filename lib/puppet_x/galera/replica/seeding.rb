@@ -124,7 +124,7 @@ module PuppetX
           Backup::Preparation.new(@feed.repository, step, @host.progress).into(workspace.staging) do |session|
             session.query('ALTER TABLE mysql.gtid_slave_pos ENGINE = InnoDB')
             Bookmark.new(step.to, step.legs.last&.segment&.stamp_of(step.to.seqno)).write(session)
-            SystemTables.new(workspace.staging).record_version(workspace.files)
+            SystemTables.new(workspace.staging).record_version
             @database.prepare_login(workspace.staging)
           end
         end

@@ -38,7 +38,7 @@ module PuppetX
             Events.new(MemberState.new.path).prepare(client, @server)
             notes = RootLogin.new(client).keep_working.each { |note| Puppet.notice(note) }
           end
-          SystemTables.new(@workspace.staging).record_version(@workspace.files)
+          SystemTables.new(@workspace.staging).record_version
           remove_backup_files
           # Members that differ in what they did to root's account join by a full transfer.
           sha256 = Digest::SHA256.hexdigest([JSON.generate(target.to_h), *notes].join)

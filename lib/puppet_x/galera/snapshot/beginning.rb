@@ -47,7 +47,7 @@ module PuppetX
         # The same text for all whose data is the same; nil where that is not known, or not so any more.
         def digest
           about = (@state.snapshot || {})['beginning']
-          return nil if about.nil? || @datadir.grastate
+          return nil if about.nil? || @datadir.grastate?
 
           now = traces
           about['digest'] if now.values.all? && about['traces'] == now
@@ -56,7 +56,7 @@ module PuppetX
         # Makes this data the first position of +history+: a server of its own bootstraps it, seen by nobody, and stops.
         # False, and without any history, when that did not work out: the member then takes a whole transfer.
         def enter(history, user:)
-          @datadir.begin_history(history, Etc.getpwnam(user))
+          @datadir.begin_history(history)
           run_alone(user)
           position = @datadir.recorded_position
           unless [position.uuid, position.seqno] == [history, FIRST]

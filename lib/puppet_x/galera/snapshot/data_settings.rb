@@ -2,6 +2,7 @@
 
 require_relative '../../plan/agent/deferred_values'
 require_relative '../system/command'
+require_relative '../mariadb/datadir_library'
 require_relative '../mariadb/option'
 
 module PuppetX
@@ -15,15 +16,6 @@ module PuppetX
         NAMES = /\A(innodb|aria|character_set|collation|lower_case|plugin_load|file_key_management|ft_|encrypt_|
                    sql_mode|old_mode|default_time_zone|default_storage_engine|explicit_defaults_for_timestamp|
                    log_bin_trust_function_creators)/x.freeze
-        # Of these the files of an installation keep the value with which they were made: with another one no server
-        # starts on them. files/fit-datadir has the same lists.
-        LASTING = /\A(innodb_(page_size|.*_home_dir|data_file_path|undo_(directory|tablespaces))|aria_block_size)\z/
-                  .freeze
-        # By which mariadbd says so.
-        REFUSAL = Regexp.new(
-          ['uses page size', 'of a different size', 'ib_logfile0 was not found', 'ib_logfile0. exists', 'Block size in',
-           'existing undo tablespaces', 'open the undo tablespace', 'open innodb_undo_tablespaces'].join('|')
-        ).freeze
 
         module_function
 
@@ -51,7 +43,12 @@ module PuppetX
           configured = Command.run('my_print_defaults', '--mysqld')
           raise Puppet::Error, "my_print_defaults: #{configured.complaint}" unless configured.ok?
 
-          (arguments + configured.out.lines(chomp: true)).any? { |argument| canonical(argument).match?(LASTING) }
+          DatadirLibrary.call(:has_lasting_setting, *arguments, *configured.out.lines(chomp: true))
+        end
+
+        # Whether mariadbd says in this log that it refuses the files for such a setting
+        def refused?(log)
+          DatadirLibrary.call(:refuses_for_lasting_setting, log)
         end
 
         # The parameters of each galera::host

@@ -104,14 +104,14 @@ module PuppetX
           Dir.mkdir(@datadir.path, 0o755) unless @datadir.exist?
           previous = interrupted? ? @state.installing['token'] : token
           @state.installing = about.merge('datadir' => @datadir.path, 'token' => previous)
-          Durable.unlink(File.join(@datadir.path, Datadir::GRASTATE))
+          @datadir.leave_history
           Durable.write(begun_file, "#{previous}\n", owner: owner)
         end
 
         # Deleting is allowed only where the markers prove that all there is came from us.
         def check_ours
           mark = File.exist?(begun_file) ? DataFile.text(@datadir.path, BEGUN).strip : nil
-          return if mark == @state.installing['token'] && @datadir.grastate.nil?
+          return if mark == @state.installing['token'] && !@datadir.grastate?
           return if mark.nil? && !occupied?
 
           raise Puppet::Error, "an installation of a snapshot into #{@datadir.path} was interrupted, and something " \
@@ -130,7 +130,7 @@ module PuppetX
         def refused?
           PrivateServer.run(@datadir.path, user: @user, stop_timeout: @timeout, options: options) { false }
         rescue Puppet::Error => e
-          raise unless e.message.match?(DataSettings::REFUSAL)
+          raise unless DataSettings.refused?(e.message)
 
           Puppet.notice("#{@datadir.path} has no user data and was initialised with different settings: recreating it")
           true

@@ -43,7 +43,7 @@ module PuppetX
         def recover(option_file)
           return if recorded?
 
-          cache = File.size?(File.join(@server.datadir, Datadir::GCACHE)) unless set_by_user?(Sizes::GCACHE)
+          cache = File.size?(Datadir.new(@server.datadir).gcache) unless set_by_user?(Sizes::GCACHE)
           record(self.class.written_in(option_file).merge(Sizes::GCACHE => Sizes.megabytes(cache.to_i)).compact)
         end
 

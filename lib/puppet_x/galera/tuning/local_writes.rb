@@ -10,7 +10,7 @@ module PuppetX
       # (plans/cluster/local_writes.plan).
       #
       # That is one flag of wsrep_mode. An option file would replace the site's own flags, so the member records it in
-      # its state directory, and files/start-mariadbd adds it to them.
+      # its state directory, and galera-unit adds it to them.
       class LocalWrites
         FLAG = 'DISALLOW_LOCAL_GTID'
         # SHOW does not fail on MariaDB 10.5, which has no wsrep_mode.

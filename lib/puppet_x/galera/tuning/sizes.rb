@@ -1,5 +1,7 @@
 # frozen_string_literal: true
 
+require_relative '../mariadb/datadir_library'
+
 module PuppetX
   module Galera
     module Tuning
@@ -8,8 +10,6 @@ module PuppetX
         POOL = 'innodb_buffer_pool_size'
         REDO_LOG = 'innodb_log_file_size'
         GCACHE = 'gcache.size'
-        # For the system, an agent run, the server's other buffers, and a rehearsal. files/fit-memory has the same rule.
-        RESERVED_MEMORY = 1 << 30
         # Older servers round a pool up to this. No default of MariaDB or Galera is larger.
         STEP = 128 << 20
         # After a crash Galera scans all of its cache, which takes seconds for each GB.
@@ -20,7 +20,7 @@ module PuppetX
         # The values by name, as an option file has them; only those above the default.
         # +own_memory+: the bytes that a running server has taken already.
         def self.for(capacity, own_memory: 0)
-          pool = [capacity.memory - RESERVED_MEMORY, capacity.available_memory + own_memory].min.to_i / 2
+          pool = [DatadirLibrary.call(:pool_for, capacity.memory), (capacity.available_memory + own_memory) / 2].min.to_i
           file = [capacity.room / ROOM_PER_FILE, LARGEST_FILE].min.to_i
           { POOL => megabytes(pool), REDO_LOG => megabytes([pool / 2, file].min.to_i),
             GCACHE => megabytes([pool, file, LARGEST_GCACHE].min.to_i) }.compact

@@ -22,7 +22,7 @@ module PuppetX
           RETRY_SECONDS = 5
           # A member that got the grant as the last choice waits so long before the next one may try.
           GRANT_SECONDS = 300
-          # Has the id of the unit's start to which that applies. files/start-mariadbd enforces it.
+          # Has the id of the unit's start to which that applies. native/unit/start_rule.cc enforces it.
           JOIN_ONLY = '/run/galera-member/join-only'
 
           # Run by the database's unit, which does not start while it has a program that hangs. An ordinary exit would

@@ -9,6 +9,7 @@ RSpec.describe PuppetX::Galera::Datadir do
 
   let(:directory) { Dir.mktmpdir }
   let(:uuid) { 'e3c2ec68-e68e-11f1-bda3-a7f5841afcbc' }
+  let(:zero) { '00000000-0000-0000-0000-000000000000' }
 
   after { FileUtils.remove_entry(directory) }
 
@@ -42,7 +43,7 @@ RSpec.describe PuppetX::Galera::Datadir do
   end
 
   it 'takes a null UUID for unknown, whatever stands beside it' do
-    grastate(described_class::NULL_UUID, 12)
+    grastate(zero, 12)
     expect(datadir.recorded_position.to_a).to eq([nil, -1])
   end
 
@@ -61,17 +62,17 @@ RSpec.describe PuppetX::Galera::Datadir do
 
   it 'tells data its UUID again that lost its grastate.dat, and nothing to a first start' do
     datadir.allow_bootstrap
-    expect(datadir.grastate).to be_nil
+    expect(datadir.grastate?).to be false
     datadir.allow_bootstrap(uuid)
-    expect(datadir.grastate).to include('uuid' => uuid, 'seqno' => '-1', 'safe_to_bootstrap' => '1')
+    expect(datadir.state).to include('uuid' => uuid, 'seqno' => -1, 'safe_to_bootstrap' => true)
   end
 
   # A start that failed leaves such a file.
   it 'tells it that as well when its grastate.dat knows of none' do
-    ["uuid:    #{described_class::NULL_UUID}\nseqno:   -1\nsafe_to_bootstrap: 1\n", "\x00\xFF"].each do |text|
+    ["uuid:    #{zero}\nseqno:   -1\nsafe_to_bootstrap: 1\n", "\x00\xFF"].each do |text|
       File.binwrite(File.join(directory, 'grastate.dat'), text)
       datadir.allow_bootstrap(uuid)
-      expect(datadir.grastate).to include('uuid' => uuid, 'seqno' => '-1', 'safe_to_bootstrap' => '1')
+      expect(datadir.state).to include('uuid' => uuid, 'seqno' => -1, 'safe_to_bootstrap' => true)
     end
   end
 

@@ -4,6 +4,7 @@ require 'spec_helper'
 require 'puppet_x/galera/mariadb/server_command'
 require 'puppet_x/galera/system/detached'
 require 'tmpdir'
+require_relative '../../../../support/unit_programs'
 
 RSpec.describe PuppetX::Galera::ServerCommand do
   subject(:command) { described_class.new('mariadb') }
@@ -41,7 +42,7 @@ RSpec.describe PuppetX::Galera::ServerCommand do
   end
 
   context "with the module's scripts" do
-    let(:start) { File.expand_path('../../../../../files/start-mariadbd', __dir__) }
+    let(:start) { UnitPrograms.path('start-mariadbd') }
 
     it "ends an agent's recovery that spins after it has found the position" do
       fake = ['sh', '-c', 'echo WSREP: Recovered position: U:7; while :; do :; done']

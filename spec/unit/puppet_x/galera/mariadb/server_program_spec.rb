@@ -1,12 +1,12 @@
 # frozen_string_literal: true
 
+require 'spec_helper'
 require 'fileutils'
-require 'open3'
+require 'puppet_x/galera/mariadb/datadir_library'
 require 'puppet_x/galera/mariadb/server_program'
 require 'tmpdir'
 require_relative '../../../../support/fake_path'
 
-# The class, and the program that systemd calls: both have to find the same server.
 RSpec.describe PuppetX::Galera::ServerProgram do
   let(:directory) { Dir.mktmpdir }
 
@@ -16,13 +16,10 @@ RSpec.describe PuppetX::Galera::ServerProgram do
     File.join(directory, name).tap { |path| File.write(path, "#!/bin/sh\n", perm: mode) }
   end
 
-  # What each of the two finds in a unit's file.
   def found(*lines)
     unit = File.join(directory, 'x.service')
     File.write(unit, "#{lines.join("\n")}\n")
-    program = File.expand_path('../../../../../files/find-mariadbd', __dir__)
-    said, = Open3.capture2e({ 'GALERA_UNIT_FILE' => unit }, program)
-    [described_class.of_unit(unit), said.chomp]
+    PuppetX::Galera::DatadirLibrary.call(:program_in_unit, unit)
   end
 
   # Commands as MariaDB, Debian and Enterprise Linux have them in their units.
@@ -35,9 +32,8 @@ RSpec.describe PuppetX::Galera::ServerProgram do
   }.each do |line, name|
     it "#{name ? 'finds the server' : 'finds none'} in #{line.inspect}" do
       server = program(name || 'mariadbd')
-      elsewhere = described_class.installed? ? described_class.path : a_string_including('mariadbd is not installed')
       expect(found("ExecStartPre=/usr/bin/install -o mysql -d #{directory}", format(line, server)))
-        .to match(name ? [server, server] : [nil, elsewhere])
+        .to eq(name && server)
     end
   end
 
@@ -46,7 +42,7 @@ RSpec.describe PuppetX::Galera::ServerProgram do
     other = program('mariadbd', 0o644)
     server = program('mysqld')
     expect(found("ExecStartPre=/usr/bin/install -d #{directory}/run/mysqld", "ExecStart=#{other}",
-                 "ExecStart=#{server}")).to eq([server, server])
+                 "ExecStart=#{server}")).to eq(server)
   end
 
   it 'finds the one of a package in the folders that an agent may not have in its path' do

@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 require 'spec_helper'
-require 'puppet_x/galera/mariadb/coordinator_log'
 require 'puppet_x/galera/member/kept_copies'
 require 'puppet_x/galera/member/member_state'
 require 'puppet_x/galera/restore/swap'
@@ -23,7 +22,7 @@ RSpec.describe "Links of the server's account to root's files", skip: Privileges
 
   after { FileUtils.rm_r(top) }
 
-  { 'grastate.dat' => %i[grastate forget_seqno], 'galera-incarnation' => [:incarnation],
+  { 'grastate.dat' => %i[recorded_position forget_seqno], 'galera-incarnation' => [:incarnation],
     'gvwstate.dat' => [:companions] }.each do |name, readers|
     it "are not read as #{name}" do
       File.symlink(dummy, "#{data}/#{name}")
@@ -40,7 +39,8 @@ RSpec.describe "Links of the server's account to root's files", skip: Privileges
   it 'are not removed as tc.log' do
     File.write("#{top}/root/tc.log", '')
     File.symlink("#{top}/root", "#{data}/logs")
-    expect { galera::CoordinatorLog.remove_unused(data, 'logs/tc.log') }.to raise_error(Errno::EACCES)
+    expect { galera::Datadir.new(data).remove_unused_coordinator_log(['--log-tc=logs/tc.log']) }
+      .to raise_error(Errno::EACCES)
   end
 
   it "do not keep root's own files out of a kept copy, where they stay root's" do

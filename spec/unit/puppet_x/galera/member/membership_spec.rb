@@ -36,7 +36,7 @@ RSpec.describe PuppetX::Galera::Membership do
   it 'is not seen where a database never was in a cluster' do
     server('Disconnected')
     expect(described_class.traces?(@datadir)).to be(false)
-    grastate(PuppetX::Galera::Datadir::NULL_UUID)
+    grastate(PuppetX::Galera::Server::NULL_UUID)
     expect(described_class.traces?(@datadir)).to be(false)
     expect(described_class.traces?(File.join(@datadir, 'none'))).to be(false)
   end
@@ -54,7 +54,7 @@ RSpec.describe PuppetX::Galera::Membership do
     server(nil)
     expect(described_class.traces?(@datadir)).to be(true)
     server('Disconnected')
-    allow(PuppetX::Galera::DataFile).to receive(:open).and_raise(Errno::EACCES)
+    FileUtils.mkdir("#{@datadir}/grastate.dat")
     expect(described_class.traces?(@datadir)).to be(true)
   end
 

@@ -14,7 +14,7 @@ RSpec.describe PuppetX::Galera::Observation do
   let(:state) { PuppetX::Galera::MemberState.new(File.join(directory, 'state'), File.join(directory, 'run')) }
   let(:unit) { instance_double(PuppetX::Galera::Unit, name: 'mariadb.service', look: look, start_position: nil) }
   let(:server) do
-    instance_double(PuppetX::Galera::Server, command: command, coordinator_log: nil, error_log: 'none', options: [],
+    instance_double(PuppetX::Galera::Server, command: command, error_log: 'none', options: [],
                                              configured: nil)
   end
   let(:command) do
@@ -22,7 +22,7 @@ RSpec.describe PuppetX::Galera::Observation do
   end
   let(:look) { PuppetX::Galera::Unit::Look.new(active_state: 'inactive', main_pid: 0, job: false, restarts: 0) }
   let(:uuid) { 'e3c2ec68-e68e-11f1-bda3-a7f5841afcbc' }
-  let(:null) { PuppetX::Galera::Datadir::NULL_UUID }
+  let(:null) { PuppetX::Galera::Server::NULL_UUID }
 
   before { file('mysql/mysql/user.frm') }
   after { FileUtils.remove_entry(directory) }
@@ -139,7 +139,7 @@ RSpec.describe PuppetX::Galera::Observation do
 
     def clean_up(name)
       grastate(uuid, -1)
-      allow(server).to receive(:coordinator_log).and_return(name)
+      allow(server).to receive(:options).and_return([*("--log-tc=#{name}" if name)])
       allow(datadir).to receive(:recover_position)
       seen('seqno')
     end

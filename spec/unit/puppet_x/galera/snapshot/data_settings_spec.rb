@@ -56,12 +56,12 @@ RSpec.describe PuppetX::Galera::Snapshot::DataSettings do
     it "last for #{name}, by what mariadbd says of it" do
       allow(PuppetX::Galera::Command).to receive(:run)
         .and_return(PuppetX::Galera::Command::Result.new(status: 0, out: '', timed_out: false))
-      expect([described_class.lasting?(["--#{name}=5"]), refusal.match?(described_class::REFUSAL)]).to eq([true, true])
+      expect([described_class.lasting?(["--#{name}=5"]), described_class.refused?(refusal)]).to eq([true, true])
     end
   end
 
   it 'are not refused for what a server tells of its start' do
-    expect('InnoDB: 128 rollback segments in 3 undo tablespaces are active.').not_to match(described_class::REFUSAL)
+    expect(described_class.refused?('InnoDB: 128 rollback segments in 3 undo tablespaces are active.')).to be false
   end
 
   it 'do not pass for none where the configuration cannot be read' do
@@ -69,11 +69,5 @@ RSpec.describe PuppetX::Galera::Snapshot::DataSettings do
       .and_return(PuppetX::Galera::Command::Result.new(status: 1, err: 'Fatal error in defaults handling',
                                                        timed_out: false))
     expect { described_class.lasting?([]) }.to raise_error(Puppet::Error, /Fatal error/)
-  end
-
-  it 'have the same lists where the data directory of the package is made anew' do
-    program = File.read('files/fit-datadir')
-    expect(program).to include("lasting='#{described_class::LASTING.source.delete_prefix('\A(').delete_suffix(')\z')}'")
-    expect(program.scan(/^refusal=(?:\$refusal)?'(.*)'$/).join).to eq(described_class::REFUSAL.source)
   end
 end

@@ -282,7 +282,7 @@ RSpec.describe 'A snapshot' do
     it 'enters a history at its first position, and may start no cluster there' do
       server_leaves(1)
       expect(beginning.enter(history, user: user)).to be true
-      expect(datadir.grastate).to include('uuid' => history, 'seqno' => '1', 'safe_to_bootstrap' => '0')
+      expect(datadir.state).to include('uuid' => history, 'seqno' => 1, 'safe_to_bootstrap' => false)
       expect(Dir.children(datadir.path)).to contain_exactly(*described_class::TRACES, 'grastate.dat')
     end
 

@@ -16,18 +16,6 @@ RSpec.describe PuppetX::Galera::Tuning::Sizes do
     File.write("#{root}/#{name}", "#{text}\n")
   end
 
-  # That script runs at boot, as mysql and without Ruby.
-  it 'gives a new member the pool to which files/fit-memory shrinks a larger one' do
-    write('proc/self/cgroup', '0::/')
-    [900, 1535, 1536, 4000, 70_001].each do |megabytes|
-      write('proc/meminfo', "MemTotal: #{megabytes << 10} kB")
-      fake = instance_double(galera::Tuning::Capacity, memory: megabytes << 20, available_memory: 1 << 40, room: 0)
-      script = File.expand_path('../../../../../files/fit-memory', __dir__)
-      expect(Open3.capture3({ 'GALERA_ROOT' => root }, 'sh', script, '999999').first[/\d+M/])
-        .to eq(described_class.for(fake).fetch('innodb_buffer_pool_size', '128M'))
-    end
-  end
-
   # How the machine differs from a large one, in GiB; pool, redo log and gcache
   {
     {} => %w[32256M 2048M 1024M],
