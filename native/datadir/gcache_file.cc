@@ -24,8 +24,10 @@ static_assert(sizeof(GcacheHeader) == 24);
 
 std::filesystem::path gcache_file(const std::filesystem::path& datadir, const Options& options) {
   const std::string list = last_value(options, "wsrep_provider_options", "wsrep_provider_o").value_or("");
-  return provider_option(list, "gcache.dir").value_or(datadir) + "/" +
-         provider_option(list, "gcache.name").value_or("galera.cache");
+  // As in Galera, an absolute name replaces the folder. The server's working directory is its data directory.
+  return (datadir / provider_option(list, "gcache.dir").value_or("") /
+          provider_option(list, "gcache.name").value_or("galera.cache"))
+      .lexically_normal();
 }
 
 std::optional<std::int64_t> end_of_crashed_gcache(std::istream& file) {

@@ -50,7 +50,7 @@ void fuzz_datadir(std::string_view input) {
   facts.recovery = unit::Recovery{.position = datadir::recovered_position(log)};
   facts.local_tables.emplace();
   facts.watchers_answers = log;
-  PLAN_ASSERT(datadir::gcache_file("/data", facts.options).is_absolute() || !facts.options.empty());
+  PLAN_ASSERT(datadir::gcache_file("/data", facts.options).is_absolute());
   const unit::Decision decision = unit::decide_start(facts);
   if (const auto* start = std::get_if<unit::Start>(&decision)) {
     PLAN_ASSERT(start->way != unit::Way::bootstrap && std::ranges::count(start->arguments, "--wsrep-new-cluster") == 0);

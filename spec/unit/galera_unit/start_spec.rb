@@ -5,6 +5,7 @@ require 'fileutils'
 require 'open3'
 require 'tmpdir'
 require 'puppet'
+require 'puppet_x/galera/mariadb/server'
 require 'puppet_x/galera/mariadb/system_tables'
 require 'puppet_x/galera/member/data_marks'
 require 'puppet_x/galera/member/member_state'
@@ -418,13 +419,23 @@ RSpec.describe 'galera-unit start' do
     end
   end
 
-  it 'finds the cache where the provider is told to have it' do
-    FileUtils.mkdir_p(path('elsewhere'))
-    File.write(path('elsewhere/own.cache'), 'x')
-    grastate('00000000-0000-0000-0000-000000000000')
-    defaults("--wsrep_provider_options=gcache.size=1G; gcache.dir = #{path('elsewhere')}; gcache.name=own.cache")
-    start
-    expect(Dir.children(path('elsewhere'))).to eq([])
+  { 'gcache.size=1G; gcache.dir = FOLDER/far away; gcache.name=own.cache' => 'far away/own.cache',
+    'gcache.name=FOLDER/far away/own.cache' => 'far away/own.cache',
+    'gcache.dir=/nowhere;gcache.name=FOLDER/far away/own.cache' => 'far away/own.cache',
+    'gcache.dir=far away' => 'far away/galera.cache' }.each do |list, file|
+    it "removes the same gcache as the agent with #{list}" do
+      options = ['--wsrep_provider_options=gcache.name=other', "--wsrep_provider_options=#{list.sub('FOLDER', @directory)}"]
+      defaults(*options)
+      grastate('00000000-0000-0000-0000-000000000000')
+      FileUtils.mkdir(path('far away'))
+      server = instance_double(PuppetX::Galera::Server, options: options)
+      left = [-> { start }, -> { PuppetX::Galera::Datadir.of(@directory, server).forget_cache }].map do |remover|
+        File.write(path(file), 'x')
+        remover.call
+        Dir.children(path('far away'))
+      end
+      expect(left).to eq([[], []])
+    end
   end
 
   { 6 => false, 7 => true, nil => true }.each do |last, kept|

@@ -2,6 +2,7 @@
 
 require 'fileutils'
 require 'find'
+require_relative '../system/account_files'
 require_relative '../system/data_file'
 require_relative '../system/client_words'
 require_relative '../system/command'
@@ -39,15 +40,17 @@ module PuppetX
       # The one that the catalog names. Its default stands for wherever the server has its data: newer packages of
       # Debian and Ubuntu have it in /var/lib/mariadb.
       def self.of(named, server)
-        new(named == DEFAULT ? server.datadir : named)
+        new(named == DEFAULT ? server.datadir : named, server)
       end
 
       def self.same?(one, other)
         File.expand_path(one) == File.expand_path(other) || File.identical?(one, other)
       end
 
-      def initialize(path)
+      # +server+: the one that runs with this directory, whose options may move the gcache.
+      def initialize(path, server = nil)
         @path = path
+        @server = server
       end
 
       def exist?
@@ -157,11 +160,14 @@ module PuppetX
       # What Galera keeps to send to others. It may hold what was sent to nobody else; a member that joins would take
       # that for what it is sent, and fail each time.
       def forget_cache
-        Durable.unlink(gcache)
+        file = gcache
+        return Durable.unlink(file) if Datadir.same?(File.dirname(file), path)
+
+        AccountFiles.of(path).perform { Durable.unlink(file) }
       end
 
       def gcache
-        call(:gcache_file)
+        call(:gcache_file, *@server&.options)
       end
 
       # Data that was in no cluster after all
