@@ -38,8 +38,8 @@ void remove_stale_gcache(const std::filesystem::path& gcache, const std::string&
   }
 }
 
-void run_guard(const std::filesystem::path& script, const datadir::Directory& datadir) {
-  if (run({"sh", script, "joining"}, {.captures_errors = false, .directory = datadir.path()}).ok()) return;
+void run_guard(const std::filesystem::path& script, const std::string& origin, const datadir::Directory& datadir) {
+  if (run({"sh", script, "joining", origin}, {.captures_errors = false, .directory = datadir.path()}).ok()) return;
   throw datadir::FileError("cannot write to " + datadir.path().string(), EIO);
 }
 
@@ -77,8 +77,8 @@ void carry_out(const Step& step, const StartFacts& facts, Way way, const std::fi
     case Repair::put_view_aside: datadir::put_view_aside(datadir); break;
     case Repair::mark_joining: datadir.write(datadir::kJoining, step.value); break;
     case Repair::unmark_joining: datadir.remove(datadir::kJoining); break;
-    case Repair::guard_events: run_guard(scripts / "guard-events", datadir); break;
-    case Repair::guard_replica: run_guard(scripts / "guard-replica", datadir); break;
+    case Repair::guard_events: run_guard(scripts / "guard-events", step.value, datadir); break;
+    case Repair::guard_replica: run_guard(scripts / "guard-replica", step.value, datadir); break;
     case Repair::unmark_ready: datadir.remove(datadir::kReady); break;
     case Repair::spend_token: spend_token(facts); break;
   }

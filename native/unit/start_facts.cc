@@ -70,6 +70,7 @@ void read_member_state(StartFacts& facts) {
   facts.may_only_join =
       !invocation.empty() && std::ranges::count(lines_in(run_directory() / "join-only"), invocation) > 0;
   facts.incarnation = lines_in(state_directory() / "incarnation").front();
+  facts.has_served = is_there(state_directory() / "enabled-events");  // files/guard-events writes it at each start
   facts.remembered_position = datadir::remembered_position(run_directory(), facts.datadir);
   facts.pool_megabytes = chosen_megabytes("innodb_buffer_pool_size");
   facts.gcache_megabytes = chosen_megabytes("gcache.size");

@@ -51,6 +51,8 @@ struct StartFacts {
   // The fence of a second site could not read its repository (lib/puppet_x/galera/backup/sites/start_check.rb).
   bool may_only_join = false;
   std::string incarnation;
+  // Whether a server of this installation has ever been ready
+  bool has_served = false;
   std::optional<std::string> remembered_position;
   // The sizes that the member chose when it was new (lib/puppet_x/galera/tuning/chosen_sizes.rb)
   std::optional<std::int64_t> pool_megabytes, gcache_megabytes;

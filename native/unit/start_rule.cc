@@ -110,7 +110,8 @@ class StartRule {
       request_full_transfer();
     } else {
       start_.reason = "its data has the state UUID " + data_.grastate.uuid.value_or("") + ", and no grant is here";
-      if (facts_.may_only_join) put_view_aside();
+      // The view of a copy has the other member's name, and Galera would never let a second server in with that.
+      if (facts_.may_only_join || is_of_another_installation()) put_view_aside();
     }
     if (facts_.settings.has_wsrep_on()) add(Repair::mark_joining, data_.has_galeras_view ? data_.view.id : "");
     if (!has_galera()) {
@@ -266,13 +267,15 @@ class StartRule {
   // has.
   void guard_events_and_replication() {
     if (!facts_.settings.has_wsrep_on()) return;
+    // A reinstalled machine has its own data with the former id, and has not served yet.
+    const std::string origin = is_of_another_installation() && facts_.has_served ? "copied" : "";
     if (facts_.guards_events && !facts_.token) {
-      add(Repair::guard_events);
+      add(Repair::guard_events, origin);
       if (facts_.settings.value("event-scheduler") == "ON")
         start_.arguments.emplace_back("--loose-event-scheduler=OFF");
     }
     if (facts_.guards_replica && facts_.has_replica_channels) {
-      add(Repair::guard_replica);
+      add(Repair::guard_replica, origin);
       if (facts_.settings.value("skip-slave-start") != "TRUE")
         start_.arguments.emplace_back("--loose-skip-slave-start=ON");
     }
@@ -299,6 +302,10 @@ class StartRule {
   [[nodiscard]] bool has_grant() const {
     return facts_.token && !facts_.token->grant.empty() && !facts_.boot_id.empty() &&
            facts_.token->boot_id == facts_.boot_id;
+  }
+
+  [[nodiscard]] bool is_of_another_installation() const {
+    return !facts_.incarnation.empty() && data_.incarnation.value_or(facts_.incarnation) != facts_.incarnation;
   }
 
   [[nodiscard]] bool has_galera() const {

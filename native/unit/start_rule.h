@@ -30,8 +30,8 @@ enum class Repair : std::uint8_t {
   put_view_aside,
   mark_joining,  // with the id of the last component
   unmark_joining,
-  guard_events,
-  guard_replica,
+  guard_events,   // with "copied" for the data of another member
+  guard_replica,  // the same
   unmark_ready,
   spend_token,
 };

@@ -380,6 +380,31 @@ RSpec.describe 'galera-unit start' do
     end
   end
 
+  describe "with a copy of another member's data directory" do
+    before do
+      { 'incarnation' => "mine\n", 'galera-incarnation' => "theirs\n", 'galera-ready' => '', 'master.info' => 'channel',
+        'gvwstate.dat' => "my_uuid: theirs\nview_id: 3 a 5\nbootstrap: 0\nmember: a 0\n#vwend\n" }
+        .each { |name, text| File.write(path(name), text) }
+      File.write(path('help'), "master-info-file   master.info\n", mode: 'a')
+      Dir.mkdir(path('mysql'))
+    end
+
+    { 'mine' => true, 'theirs' => false }.each do |incarnation, is_kept|
+      it "joins with its position, and #{is_kept ? 'keeps' : 'drops'} the name in a view that is #{incarnation}" do
+        File.write(path('galera-incarnation'), "#{incarnation}\n")
+        expect([start.first, File.exist?(path('gvwstate.dat'))]).to eq(["mariadbd --wsrep_start_position=U:7\n", is_kept])
+      end
+    end
+
+    { 'has run with other data' => 0, 'is new, as after a reinstallation' => 2 }.each do |installation, own_marks|
+      it "takes #{own_marks.zero? ? 'no' : 'the'} events and channels for its own if the installation #{installation}" do
+        FileUtils.touch(path('enabled-events')) if own_marks.zero?
+        start(env: { 'GALERA_GUARDS_EVENTS' => 'yes', 'GALERA_GUARDS_REPLICA' => 'yes' })
+        expect([Dir.children(path('mysql')).size, Dir[path('galera-{events,replica}.log')].size]).to eq([own_marks, 2])
+      end
+    end
+  end
+
   describe 'when the fence allows only a join' do
     before do
       File.write(path('run/join-only'), 'start-1')
