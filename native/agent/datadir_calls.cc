@@ -62,6 +62,7 @@ Json inspect(const Arguments& given) {
       {"rejected_in_service", data.rejected_in_service},
       {"verdict", or_null(data.verdict)},
       {"foreign", data.foreign},
+      {"damaged", data.damaged},
       {"restored", data.restored},
       {"unsaved", data.unsaved},
   };

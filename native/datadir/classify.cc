@@ -60,6 +60,10 @@ DataState classify(const DataFiles& files) {
 
   data.foreign = files.has_tables && !data.has_grastate && !files.has_prefix("galera-") && !data.has_transfer_files;
 
+  // A first start creates the file before it writes to it, but has no data to lose.
+  data.damaged = data.has_grastate && !data.grastate.uuid && !is_zero && !data.transfer_reason &&
+                 !data.has_transfer_files && (data.is_ready || is_intact || files.has_tables);
+
   // A grastate.dat proves nothing here: MariaDB's manual has the operator write one after a restore.
   const bool has_served =
       data.is_ready || data.incarnation || files.has(kSnapshot) || files.has(kView) || files.has(kKeptView);

@@ -45,6 +45,8 @@ struct DataState {
   std::optional<std::string> verdict;
   // Tables without any trace of a cluster or a snapshot
   bool foreign = false;
+  // grastate.dat has no UUID, not even the zero one. It may have hidden a rejection, or the newest position.
+  bool damaged = false;
   // mariadb-backup has copied this data back, and no server has had it in a cluster since.
   bool restored = false;
   bool unsaved = false;

@@ -54,6 +54,10 @@ void fuzz_datadir(std::string_view input) {
   const unit::Decision decision = unit::decide_start(facts);
   if (const auto* start = std::get_if<unit::Start>(&decision)) {
     PLAN_ASSERT(start->way != unit::Way::bootstrap && std::ranges::count(start->arguments, "--wsrep-new-cluster") == 0);
+    const datadir::DataState data = datadir::classify(facts.files);
+    const auto puts_aside = [](const unit::Step& step) { return step.repair == unit::Repair::put_view_aside; };
+    PLAN_ASSERT(!data.has_galeras_view || data.view.is_complete() || std::ranges::any_of(start->steps, puts_aside));
+    PLAN_ASSERT(!data.damaged);
   } else {
     PLAN_ASSERT(std::holds_alternative<unit::Refusal>(decision));
   }

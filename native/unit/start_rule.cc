@@ -111,7 +111,8 @@ class StartRule {
     } else {
       start_.reason = "its data has the state UUID " + data_.grastate.uuid.value_or("") + ", and no grant is here";
       // The view of a copy has the other member's name, and Galera would never let a second server in with that.
-      if (facts_.may_only_join || is_of_another_installation()) put_view_aside();
+      // Galera would restore a truncated view, too, as a smaller component.
+      if (facts_.may_only_join || is_of_another_installation() || !data_.view.is_complete()) put_view_aside();
     }
     if (facts_.settings.has_wsrep_on()) add(Repair::mark_joining, data_.has_galeras_view ? data_.view.id : "");
     if (!has_galera()) {
@@ -133,6 +134,10 @@ class StartRule {
         return refuse_to_overwrite(
             "this member left its cluster with an error. It may have rows that the others lack",
             std::vector<Step>(data_.has_unrecorded_rejection ? 1 : 0, {Repair::record_rejection}));
+      }
+      if (data_.damaged) {
+        return refuse_to_overwrite(data_path() +
+                                   "/grastate.dat is damaged. The data may have rows that the others lack");
       }
       if (data_.foreign) return refuse_to_overwrite(data_path() + " has tables that were never in this cluster");
     }

@@ -87,6 +87,9 @@ RSpec.describe 'the gate before a full state transfer' do
     'a position beyond that of the cluster' => [intact.merge(zero), ['[ERROR] Reversing history'], false, 'unclear', 1],
     'a donor that sent nothing' => [intact.merge(zero), ['[ERROR] Will never receive state'], false, nil, 0],
     'a failed start whose log is gone' => [intact.merge(zero), [], false, nil, 1],
+    'an empty grastate.dat' => [served.merge('grastate.dat' => ''), [], false, nil, 1],
+    'a truncated grastate.dat' => [{ 'grastate.dat' => 'uuid:    e3c2ec68-e68e' }, [], false, nil, 1],
+    'an empty grastate.dat in a transfer' => [joining.merge('grastate.dat' => '', '.sst/.' => nil), [], true, nil, 0],
     'tables from elsewhere' => [{}, [], false, nil, 1]
   }.each do |situation, (files, lines, *expected)|
     it "S31: handles #{situation}" do

@@ -328,9 +328,9 @@ RSpec.describe 'galera-unit start' do
   end
 
   it 'requests a full transfer, at each start, after a crash between joining and becoming ready' do
-    File.write(path('gvwstate.dat'), "view_id: 3 a 4\nbootstrap: 0\n")
+    File.write(path('gvwstate.dat'), "view_id: 3 a 4\nbootstrap: 0\nmember: a 0\n#vwend\n")
     expect([start.first, start.first]).to all(eq("mariadbd --wsrep_start_position=U:7\n"))
-    File.write(path('gvwstate.dat'), "view_id: 3 a 6\nbootstrap: 0\n")
+    File.write(path('gvwstate.dat'), "view_id: 3 a 6\nbootstrap: 0\nmember: a 0\n#vwend\n")
     expect([start.first, start.first]).to all(end_with(":-1\n"))
   end
 
@@ -405,10 +405,15 @@ RSpec.describe 'galera-unit start' do
     end
   end
 
+  it 'lets Galera restore no truncated view, in which this server would be alone' do
+    File.write(path('gvwstate.dat'), "my_uuid: a\n#vwbeg\nview_id: 3 a 5\nbootstrap: 0\nmember: a 0\n")
+    expect([start.first, File.exist?(path('gvwstate.dat'))]).to eq(["mariadbd --wsrep_start_position=U:7\n", false])
+  end
+
   describe 'when the fence allows only a join' do
     before do
       File.write(path('run/join-only'), 'start-1')
-      File.write(path('gvwstate.dat'), "view_id: 3 a 5\nbootstrap: 0\nmember: a 0\n")
+      File.write(path('gvwstate.dat'), "view_id: 3 a 5\nbootstrap: 0\nmember: a 0\n#vwend\n")
     end
 
     it 'does not let Galera restore the last component in that start' do

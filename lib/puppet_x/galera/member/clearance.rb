@@ -22,7 +22,8 @@ module PuppetX
 
         # Whether the cluster may lack some of the rows
         def needed?
-          @replace || @marks.foreign? || @marks.unsaved? || (@marks.suspect? && !@verdict.failed_otherwise?)
+          @replace || @marks.foreign? || @marks.damaged? || @marks.unsaved? ||
+            (@marks.suspect? && !@verdict.failed_otherwise?)
         end
 
         # Raises KeptCopies::NotKept if +grant+ would. The server may still run.

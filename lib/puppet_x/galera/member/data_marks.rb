@@ -45,6 +45,10 @@ module PuppetX
         state['foreign']
       end
 
+      def damaged?
+        state['damaged']
+      end
+
       def restored?
         state['restored']
       end
