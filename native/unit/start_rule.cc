@@ -38,7 +38,7 @@ class StartRule {
     if (auto end = check_configuration()) return *end;
     if (auto end = check_release()) return *end;
     fit_buffer_pool(facts_, start_);
-    if (auto end = facts_.token ? prepare_for_token() : prepare_to_join()) return *end;
+    if (auto end = has_grant() ? prepare_to_bootstrap() : prepare_to_join()) return *end;
     if (auto end = check_cluster_address()) return *end;
     // systemd has checked this, too, but before a crash recovery that may have taken hours.
     if (facts_.is_held) {
@@ -88,7 +88,7 @@ class StartRule {
   }
 
   // The agent run that wrote the token has checked the data.
-  End prepare_for_token() {
+  End prepare_to_bootstrap() {
     if (facts_.may_only_join) {
       return Refusal{
           "this start may only join the others, and cannot use a grant: 'puppet agent -t' starts mariadbd again"};
@@ -109,7 +109,7 @@ class StartRule {
     if (is_full) {
       request_full_transfer();
     } else {
-      start_.reason = "its data has the state UUID " + data_.grastate.uuid.value_or("") + ", and no grant is here";
+      start_.reason = "its data has the state UUID " + data_.grastate.uuid.value_or("") + ", and it has no grant";
       // The view of a copy has the other member's name, and Galera would never let a second server in with that.
       // Galera would restore a truncated view, too, as a smaller component.
       if (facts_.may_only_join || is_of_another_installation() || !data_.view.is_complete()) put_view_aside();
@@ -261,7 +261,7 @@ class StartRule {
 
   End prefer_fit_donors() {
     const std::string donors = facts_.settings.value("wsrep-sst-donor");
-    if (facts_.token || !has_choice_of_donors(donors)) return std::nullopt;
+    if (has_grant() || !has_choice_of_donors(donors)) return std::nullopt;
     if (!facts_.watchers_answers) return NeedsWatchers{};
     if (const auto order = order_donors(donors, *facts_.watchers_answers))
       start_.arguments.push_back("--wsrep-sst-donor=" + *order);
@@ -274,7 +274,7 @@ class StartRule {
     if (!facts_.settings.has_wsrep_on()) return;
     // A reinstalled machine has its own data with the former id, and has not served yet.
     const std::string origin = is_of_another_installation() && facts_.has_served ? "copied" : "";
-    if (facts_.guards_events && !facts_.token) {
+    if (facts_.guards_events && !has_grant()) {
       add(Repair::guard_events, origin);
       if (facts_.settings.value("event-scheduler") == "ON")
         start_.arguments.emplace_back("--loose-event-scheduler=OFF");

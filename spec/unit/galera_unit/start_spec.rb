@@ -540,6 +540,14 @@ RSpec.describe 'galera-unit start' do
     expect(err).to include('grant g1 is for another boot')
   end
 
+  it 'checks the data as for any other join when the token is of another boot' do
+    token('boot-0', 'g1')
+    File.write(path('galera-rejected'), "outvoted\n")
+    expect(start.first(2)).to match(['', /left its cluster with an error/])
+    FileUtils.mv(path('galera-rejected'), path('galera-needs-transfer'))
+    expect(start.first).to eq("mariadbd --wsrep_start_position=00000000-0000-0000-0000-000000000000:-1\n")
+  end
+
   it 'throws a token away when nobody said which boot this is' do
     File.unlink(path('run/boot_id'))
     token('', 'g1')
