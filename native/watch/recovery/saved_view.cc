@@ -3,30 +3,34 @@
 #include <algorithm>
 
 #include "datadir/data_files.h"
+#include "datadir/grastate.h"
 #include "datadir/view.h"
 #include "watch/system/galera_links.h"
 #include "watch/system/log.h"
 #include "watch/system/port_probe.h"
 
 namespace plan::watch {
+namespace {
 
-std::optional<SavedView> read_saved_view(const std::filesystem::path& directory) {
+std::string text_of_file(const std::filesystem::path& directory, std::string_view name) {
   try {
-    const auto view = datadir::parse_view(datadir::Directory(directory).read(datadir::kView).value_or(""));
-    if (!view.has_end) return std::nullopt;
-    return SavedView{printable(view.id.substr(0, view.id.size() - 1)), std::ssize(view.members)};
+    return datadir::Directory(directory).read(name).value_or("");
   } catch (const datadir::FileError&) {
-    return std::nullopt;  // Galera cannot restore it either, and galera-unit names the cause
+    return "";  // Galera cannot use the file either, and galera-unit names the cause
   }
 }
 
-std::optional<std::int64_t> saved_seqno(const std::filesystem::path& datadir) {
-  std::istringstream words(small_file(datadir / "grastate.dat"));
-  std::int64_t seqno = -1;
-  for (std::string word; words >> word;) {
-    if (word == "seqno:" && words >> seqno && seqno >= 0) return seqno;
-  }
-  return std::nullopt;
+}  // namespace
+
+std::optional<SavedView> read_saved_view(const std::filesystem::path& directory) {
+  const auto view = datadir::parse_view(text_of_file(directory, datadir::kView));
+  if (!view.has_end) return std::nullopt;
+  return SavedView{printable(view.id.substr(0, view.id.size() - 1)), std::ssize(view.members)};
+}
+
+std::optional<std::int64_t> saved_seqno(const std::filesystem::path& directory) {
+  const std::int64_t seqno = datadir::parse_grastate(text_of_file(directory, datadir::kGrastate)).seqno;
+  return seqno < 0 ? std::nullopt : std::optional(seqno);
 }
 
 std::optional<std::set<std::string>> galera_peers(int pid) {

@@ -25,7 +25,7 @@ struct SavedView {
 [[nodiscard]] std::optional<SavedView> read_saved_view(const std::filesystem::path& directory);
 
 // The seqno in grastate.dat. A running server has one there only while Galera is paused.
-[[nodiscard]] std::optional<std::int64_t> saved_seqno(const std::filesystem::path& datadir);
+[[nodiscard]] std::optional<std::int64_t> saved_seqno(const std::filesystem::path& directory);
 
 // The addresses of the servers that this one hears from; nothing if they cannot be found.
 [[nodiscard]] std::optional<std::set<std::string>> galera_peers(int pid);

@@ -11,6 +11,7 @@
 
 #include <mysql.h>
 
+#include "datadir/gcache_file.h"
 #include "watch/meters/gcache_meter.h"
 #include "watch/meters/isolation_meter.h"
 #include "watch/sql/accounts.h"
@@ -137,12 +138,10 @@ std::vector<std::string> read_directories(const Rows& rows) {
   return all;
 }
 
-// The server runs in its data directory. An absolute name replaces what comes before it.
 std::string read_gcache_file(const Rows& rows) {
   const std::string options = text(rows, "wsrep_provider_options").value_or("");
-  const auto name = provider_option(options, "gcache.name");
-  if (!name) return {};
-  return std::filesystem::path(text(rows, "datadir").value_or("")) / provider_option(options, "gcache.dir").value_or("") / *name;
+  if (!provider_option(options, "gcache.name")) return {};
+  return datadir::gcache_file(text(rows, "datadir").value_or(""), {"--wsrep_provider_options=" + options});
 }
 
 // How many more clients the server takes; -1 while the one extra connection for administrators is in use, too.

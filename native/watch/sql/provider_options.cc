@@ -5,8 +5,6 @@
 #include <cstdlib>
 
 #include <absl/strings/str_cat.h>
-#include <absl/strings/str_split.h>
-#include <absl/strings/strip.h>
 
 namespace plan::watch {
 namespace {
@@ -17,16 +15,6 @@ std::string plugin_variable(std::string option) {
 }
 
 }  // namespace
-
-std::optional<std::string> provider_option(std::string_view all, std::string_view name) {
-  const std::string prefix = std::string(name) + " = ";
-  const std::vector<std::string> options = absl::StrSplit(std::string(all), ';');
-  for (const std::string& option : options) {
-    absl::string_view rest = absl::StripLeadingAsciiWhitespace(option);
-    if (absl::ConsumePrefix(&rest, prefix)) return std::string(rest);
-  }
-  return std::nullopt;
-}
 
 std::optional<std::chrono::milliseconds> provider_duration(const std::string& text) {
   const std::string parts = text.starts_with("PT") ? text.substr(2) : text + "S";

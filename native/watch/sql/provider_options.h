@@ -10,12 +10,13 @@
 #include <vector>
 
 #include "base/result.h"
+#include "datadir/options.h"
 #include "watch/sql/session.h"
 
 namespace plan::watch {
 
-// One option in the value of wsrep_provider_options
-[[nodiscard]] std::optional<std::string> provider_option(std::string_view all, std::string_view name);
+using datadir::provider_option;
+
 // Galera writes durations as in ISO 8601, such as PT7.5S or PT1M30S. The plugin writes seconds.
 [[nodiscard]] std::optional<std::chrono::milliseconds> provider_duration(const std::string& text);
 

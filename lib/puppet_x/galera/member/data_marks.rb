@@ -65,6 +65,10 @@ module PuppetX
         state['is_ready']
       end
 
+      def joining?
+        state['is_joining']
+      end
+
       def needs_transfer?
         state.values_at('transfer_reason', 'interrupted_ddl').any?
       end
@@ -80,7 +84,7 @@ module PuppetX
 
       # For a Synced server whose unit has not recorded that.
       def note_ready
-        finish_joining if state['is_joining']
+        finish_joining if joining?
         change(:accept_view) unless ready?
       end
 

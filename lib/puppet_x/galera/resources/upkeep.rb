@@ -111,11 +111,11 @@ module PuppetX
       end
 
       def pending_ready
-        return unless synced? && (joining? || !marks.ready?)
+        return unless synced? && (marks.joining? || !marks.ready?)
 
         Change.new('recorded that the server became ready with this data') do
           marks.note_ready
-          raise Puppet::Error, 'the data is not on disk yet' if joining?
+          raise Puppet::Error, 'the data is not on disk yet' if marks.joining?
         end
       end
 
@@ -150,10 +150,6 @@ module PuppetX
 
       def synced?
         seen.values_at('cluster_status', 'local_state') == %w[Primary Synced]
-      end
-
-      def joining?
-        File.exist?(File.join(datadir.path, DataMarks::JOINING))
       end
 
       # The server has no data but a snapshot, or the machine was reinstalled and has kept a member's data.
