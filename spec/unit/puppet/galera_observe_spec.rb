@@ -88,7 +88,7 @@ RSpec.describe 'The type galera_observe' do
     allow(unit).to receive_messages(look: look('active', running: true), journal: [failed, skipped])
     allow(server).to receive(:status)
       .and_return(PuppetX::Galera::Server::Status.new(sql: 'ok', cluster_status: 'Disconnected'))
-    FileUtils.mkdir_p("#{directory}/sst_in_progress/in-the-way")
+    allow_any_instance_of(PuppetX::Galera::DataMarks).to receive(:note_incomplete).and_raise(Errno::ENOSPC)
     expect { data_after(resource(:galera_observe)) }.to raise_error(Puppet::Error, /not marked as incomplete/)
   end
 
