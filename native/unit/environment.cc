@@ -14,10 +14,11 @@
 
 namespace plan::unit {
 
-void say(std::string_view message) {
-  // Agent runs find these lines in the journal by their prefix. A log that cannot be written must not prevent a start.
-  [[maybe_unused]] const bool is_written = write_all(STDERR_FILENO, "start-mariadbd: " + std::string(message) + "\n");
-}
+// Agent runs find these lines in the journal by their prefix.
+void say(std::string_view message) { show_log("start-mariadbd: " + std::string(message) + "\n"); }
+
+// A log that cannot be written must not prevent a start.
+void show_log(std::string_view lines) { [[maybe_unused]] const bool is_written = write_all(STDERR_FILENO, lines); }
 
 std::string variable(const char* name, std::string_view otherwise) {
   const char* value = std::getenv(name);

@@ -18,6 +18,8 @@ class Failure : public std::runtime_error {
 
 // Writes a line to the unit's log.
 void say(std::string_view message);
+// Passes on what another program has logged.
+void show_log(std::string_view lines);
 
 // The value of a variable; `otherwise` if it is unset or empty.
 [[nodiscard]] std::string variable(const char* name, std::string_view otherwise = {});

@@ -53,6 +53,7 @@ bool explain_start(const Words& arguments, std::ostream& out) {
     facts.recovery = Recovery{.position = std::string(kPlaceholder)};
   });
   if (const auto* refusal = std::get_if<Refusal>(&decision)) {
+    if (!facts.settings.is_accepted()) out << facts.settings.errors;
     out << "A start would be refused: " << refusal->message << '\n';
     return false;
   }

@@ -40,7 +40,8 @@ int Child::wait() const {
 Child spawn(const Words& command, const RunOptions& options) {
   return Child([&]() -> int {
     if (options.captures_errors) ::dup2(STDOUT_FILENO, STDERR_FILENO);
-    const Descriptor input(::memfd_create("input", MFD_CLOEXEC));
+    // A security policy lets mariadbd inherit /dev/null, but no file in memory.
+    const Descriptor input(options.input.empty() ? ::open("/dev/null", O_RDONLY) : ::memfd_create("input", 0));
     if (!write_all(input.get(), options.input) || ::lseek(input.get(), 0, SEEK_SET) != 0) {
       throw datadir::FileError("prepare the input of", command.front());
     }

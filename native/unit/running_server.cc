@@ -11,7 +11,7 @@
 namespace plan::unit {
 namespace {
 
-// The data directory is the server's working directory. Its account may not look that up in /proc.
+// The data directory is the server's working directory.
 datadir::Directory enter_datadir(const std::string& pid) {
   std::filesystem::current_path("/proc/" + pid + "/cwd");
   datadir::Directory datadir(".");

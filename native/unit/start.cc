@@ -1,7 +1,5 @@
 #include "unit/start.h"
 
-#include <unistd.h>
-
 #include <cstdlib>
 
 #include "base/files.h"
@@ -22,7 +20,7 @@ Recovery recover_position(const std::string& program, const Words& arguments) {
   const auto position = datadir::recovered_position(log);
   if (code == 0 && (position || log.find("skipping position recovery") != std::string::npos))
     return {.position = position};
-  [[maybe_unused]] const bool is_logged = write_all(STDERR_FILENO, log);
+  show_log(log);
   return {.has_failed = true};
 }
 
@@ -70,6 +68,7 @@ void start_server(const Words& arguments, const std::filesystem::path& scripts) 
     facts.recovery = recovery;
   });
   if (const auto* refusal = std::get_if<Refusal>(&decision)) {
+    if (!facts.settings.is_accepted()) show_log(facts.settings.errors);
     say(refusal->message);
     for (const Step& mark : refusal->marks) carry_out(mark, facts, Way::join, scripts);
     std::exit(1);

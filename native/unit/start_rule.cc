@@ -68,7 +68,6 @@ class StartRule {
   [[nodiscard]] End check_configuration() const {
     if (!facts_.settings.is_accepted()) {
       return Refusal{
-          facts_.settings.errors +
           "mariadbd does not accept its configuration, and is not started: correct the option that it names"};
     }
     if (has_galera() || !(facts_.token || data_.was_member)) return std::nullopt;
