@@ -98,7 +98,7 @@ std::string describe(const Step& step, const StartFacts& facts) {
     case Repair::mark_intact: return "mark the data as untouched by a transfer";
     case Repair::return_hidden_data: return "move the data from before a restore back to .snapshot";
     case Repair::remove_gcache: return "remove " + gcache;
-    case Repair::remove_stale_gcache: return "remove " + gcache + " if it ends before that position";
+    case Repair::remove_stale_gcache: return "remove " + gcache + " if it ends before the server's position";
     case Repair::put_view_aside: return "put gvwstate.dat aside, so that Galera does not restore the last component";
     case Repair::mark_joining: return "record that the server joins";
     case Repair::unmark_joining: return "forget an earlier attempt to join";

@@ -18,10 +18,11 @@ bool search(const std::string& line, std::smatch& found, const std::regex& patte
 }  // namespace
 
 std::optional<TransferFailure> find_transfer_failure(const std::string& log) {
-  const std::regex request(R"(requested state transfer .* Selected [0-9.]+ \(([^)]*)\))");
-  const std::regex success("SST received: [0-9a-f-]+:[0-9]");
-  const std::regex error(R"((socat\[[0-9]+\] E |\b(mbstream|rsync|rm): |WSREP_SST: \[ERROR\]|Donor does not know|)"
-                         "Error while getting data|State transfer to .* failed).*");
+  static const std::regex request(R"(requested state transfer .* Selected [0-9.]+ \(([^)]*)\))");
+  static const std::regex success("SST received: [0-9a-f-]+:[0-9]");
+  static const std::regex error(
+      R"((socat\[[0-9]+\] E |\b(mbstream|rsync|rm): |WSREP_SST: \[ERROR\]|Donor does not know|)"
+      "Error while getting data|State transfer to .* failed).*");
   TransferFailure failure;
   bool was_joiner = false;
   std::smatch found;
@@ -36,7 +37,7 @@ std::optional<TransferFailure> find_transfer_failure(const std::string& log) {
 }
 
 std::string since_last_start(const std::string& log) {
-  const std::regex start("starting .* as process [0-9]", std::regex::icase);
+  static const std::regex start("starting .* as process [0-9]", std::regex::icase);
   std::string rest;
   std::smatch found;
   for (const std::string& line : datadir::lines_of(log)) {
