@@ -78,7 +78,8 @@ RSpec.describe 'galera' do
       Tempfile.create do |checksum|
         File.write(checksum, 'a' * 64)
         allow(Puppet::Parser::Files).to receive(:find_file).and_call_original
-        allow(Puppet::Parser::Files).to receive(:find_file).with(/galera-unit\.sha256/, anything).and_return(checksum.path)
+        allow(Puppet::Parser::Files).to receive(:find_file).with(/galera-unit\.sha256/, anything)
+                                                           .and_return(checksum.path)
         sources = catalogue.resources.select { |resource| resource.type == 'File' && resource[:source] }
         expect(sources.map { |file| file[:checksum_value] }).to eq(['a' * 64])
       end

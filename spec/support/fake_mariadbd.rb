@@ -27,6 +27,7 @@ module FakeMariadbd
   end
 
   def self.configure(folder, *options)
-    File.write("#{folder}/defaults", "mariadbd would have been started with the following arguments:\n#{options.join(' ')} \n")
+    heading = 'mariadbd would have been started with the following arguments:'
+    File.write("#{folder}/defaults", "#{heading}\n#{options.join(' ')} \n")
   end
 end

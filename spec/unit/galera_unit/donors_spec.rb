@@ -19,7 +19,8 @@ RSpec.describe 'the order of donors at a start' do
           wsrep-sst-donor        #{donors}
           wsrep-cluster-address  gcomm://[::1],127.0.0.2,127.0.0.1:4567?pc.wait_prim=no
         TEXT
-        IO.popen([environment, UnitPrograms.path, 'start'], &:read)[/\Amariadbd .*?(?:--wsrep-sst-donor=(.*))?$/, 1].to_s
+        started = IO.popen([environment, UnitPrograms.path, 'start'], &:read)
+        started[/\Amariadbd .*?(?:--wsrep-sst-donor=(.*))?$/, 1].to_s
       end
     ensure
       watcher.kill.join

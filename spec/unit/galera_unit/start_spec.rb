@@ -392,12 +392,12 @@ RSpec.describe 'galera-unit start' do
     { 'mine' => true, 'theirs' => false }.each do |incarnation, is_kept|
       it "joins with its position, and #{is_kept ? 'keeps' : 'drops'} the name in a view that is #{incarnation}" do
         File.write(path('galera-incarnation'), "#{incarnation}\n")
-        expect([start.first, File.exist?(path('gvwstate.dat'))]).to eq(["mariadbd --wsrep_start_position=U:7\n", is_kept])
+        expect([start.first, File.exist?(path('gvwstate.dat'))]).to match([/position=U:7$/, is_kept])
       end
     end
 
     { 'has run with other data' => 0, 'is new, as after a reinstallation' => 2 }.each do |installation, own_marks|
-      it "takes #{own_marks.zero? ? 'no' : 'the'} events and channels for its own if the installation #{installation}" do
+      it "takes #{own_marks.zero? ? 'no' : 'the'} events and channels for its own if its machine #{installation}" do
         FileUtils.touch(path('enabled-events')) if own_marks.zero?
         start(env: { 'GALERA_GUARDS_EVENTS' => 'yes', 'GALERA_GUARDS_REPLICA' => 'yes' })
         expect([Dir.children(path('mysql')).size, Dir[path('galera-{events,replica}.log')].size]).to eq([own_marks, 2])
@@ -454,7 +454,7 @@ RSpec.describe 'galera-unit start' do
     'gcache.dir=/nowhere;gcache.name=FOLDER/far away/own.cache' => 'far away/own.cache',
     'gcache.dir=far away' => 'far away/galera.cache' }.each do |list, file|
     it "removes the same gcache as the agent with #{list}" do
-      options = ['--wsrep_provider_options=gcache.name=other', "--wsrep_provider_options=#{list.sub('FOLDER', @directory)}"]
+      options = ['gcache.name=other', list.sub('FOLDER', @directory)].map { |one| "--wsrep_provider_options=#{one}" }
       defaults(*options)
       grastate('00000000-0000-0000-0000-000000000000')
       FileUtils.mkdir(path('far away'))

@@ -47,9 +47,11 @@ Lab::Scenario.define 'unit-from-0.8.0', 'galera-unit replaces the scripts; after
     expect_databases_untouched { expect_ok [orchestrator_run, *run_on([member(1)])] }
     expect explained_start(member(1)).include?('would join the cluster with its own data'), 'another start is explained'
     restart_by_hand(member(1))
-    { 2 => %w[galera-unit 50-galera.conf], 3 => ['guard-replica', 'earlier scripts'] }.each do |number, steps|
+    cuts = { 2 => %w[galera-unit 50-galera.conf], 3 => ['guard-replica', 'earlier scripts'] }
+    cuts.each do |number, steps|
       steps.each do |step|
-        expect cut_in_run(member(number), /\ANotice: .*(File|Exec)\[[^\]]*#{step}[^\]]*\]/), "no run has changed #{step}"
+        expect cut_in_run(member(number), /\ANotice: .*(File|Exec)\[[^\]]*#{step}[^\]]*\]/),
+               "no run has changed #{step}"
         boot(member(number))
         wait_until_whole
         note "db#{number} has started after a power cut at #{step}"
@@ -64,7 +66,7 @@ ensure
   server.reinstall_module(Lab::Release.find)
 end
 
-Lab::Scenario.define 'seeded-from-a-snapshot', "a member starts with a copy of a running one's data, and joins by IST" do
+Lab::Scenario.define 'seeded-from-a-snapshot', "a member with a copy of a running one's data joins by IST" do
   manual_runs
   formed_cluster
   expect_ok run_together

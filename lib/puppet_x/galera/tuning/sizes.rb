@@ -20,7 +20,8 @@ module PuppetX
         # The values by name, as an option file has them; only those above the default.
         # +own_memory+: the bytes that a running server has taken already.
         def self.for(capacity, own_memory: 0)
-          pool = [DatadirLibrary.call(:pool_for, capacity.memory), (capacity.available_memory + own_memory) / 2].min.to_i
+          available = capacity.available_memory + own_memory
+          pool = [DatadirLibrary.call(:pool_for, capacity.memory), available / 2].min.to_i
           file = [capacity.room / ROOM_PER_FILE, LARGEST_FILE].min.to_i
           { POOL => megabytes(pool), REDO_LOG => megabytes([pool / 2, file].min.to_i),
             GCACHE => megabytes([pool, file, LARGEST_GCACHE].min.to_i) }.compact

@@ -115,7 +115,10 @@ RSpec.describe PuppetX::Galera::Server do
   describe 'where it is' do
     subject(:server) { described_class.new(command: command) }
 
-    let(:command) { instance_double(PuppetX::Galera::ServerCommand, program: 'mariadbd', options: [], preset: nil, main_pid: 0) }
+    let(:command) do
+      instance_double(PuppetX::Galera::ServerCommand, program: 'mariadbd',
+                                                      options: [], preset: nil, main_pid: 0)
+    end
 
     before { allow(server).to receive(:socket).and_call_original }
 
