@@ -16,7 +16,7 @@ struct Release {
   std::uint32_t major = 0;
   std::uint32_t minor = 0;
 
-  auto operator<=>(const Release&) const = default;
+  auto operator<=>(const Release&) const = default;  // NOLINT(modernize-use-nullptr): clang 14 misreads this
   [[nodiscard]] std::string text() const { return std::to_string(major) + "." + std::to_string(minor); }
 };
 

@@ -67,8 +67,9 @@ void execute(const Words& command) {
 }
 
 std::optional<std::string> find_in_path(const std::string& program) {
-  for (const auto folder : absl::StrSplit(variable("PATH"), ':', absl::SkipEmpty())) {
-    std::string path = std::string(folder) + "/" + program;
+  const Words folders = absl::StrSplit(variable("PATH"), ':', absl::SkipEmpty());
+  for (const std::string& folder : folders) {
+    std::string path = folder + "/" + program;
     if (::access(path.c_str(), X_OK) == 0) return path;
   }
   return std::nullopt;
