@@ -64,10 +64,10 @@ module Released
       match[2][/\A# (\S+\.(?:plan|pp|test\.yaml))$/, 1] || match.pre_match[/`(\S+\.plan)`:\n\n\z/, 1]
     end
 
-    # Blocks named after the module's own plans are excerpts.
+    # Blocks named after the module's own plans, or after a shipped example, are excerpts.
     def files
       shipped = glob('examples/**/*.{plan,pp,yaml}').to_h { |file| [file, read(file)] }
-      named = blocks.select { |block| block.file && !block.file.start_with?('plans/') }
+      named = blocks.select { |block| block.file && !block.file.start_with?('plans/', 'examples/') }
       shipped.merge(named.to_h { |block| [block.file, block.text] }, fragments)
     end
 

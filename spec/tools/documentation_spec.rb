@@ -45,7 +45,7 @@ RSpec.describe 'the documentation' do
 
   it 'shows an action in the README as the tested example has it' do
     file, action = text.call('README.md').match(/^```puppet\n# (\S+\.plan)\n(.*?)^```$/m).captures
-    expect(text.call("examples/modules/sketch/#{file}")).to include(action)
+    expect(text.call(file)).to include(action)
   end
 
   it 'lists every page in exactly one index' do
