@@ -192,7 +192,7 @@ Lab::Scenario.define 'how-to', 'docs/how-to.md to the letter, section by section
     happens = {
       'Add a member' => { 0 => -> { cluster.renew(%w[db4], instead_of: [], installed: true) } },
       'Take a member out' => { after: -> { remove_module_and_machine(member(4)) } },
-      'Upgrade this module' => { 0 => -> { copy_other_release }, without: %w[proxy* replica] },
+      'Upgrade this module' => { 0 => -> { copy_other_release }, without: %w[standby proxy* replica] },
       'Recover after an outage of all members' => { 0 => -> { outage_and_return(ledger, cluster.members) },
                                                     1 => -> { outage_and_return(ledger, [member(1), member(2)]) } },
       'Replace a machine' => { 0 => -> { new_machine(member(3)) } }

@@ -64,7 +64,7 @@ module Lab
       expect_programs_of(Releases.last)
       copy_release(Release.find)
       without_interruption(site) do |ledger|
-        expect_databases_untouched { follow(how_to, 'Upgrade this module') }
+        expect_databases_untouched { follow(how_to, 'Upgrade this module', without: %w[standby]) }
         ledger.wait_for_rows(Scenario::ROWS)
         expect_programs_of(Release.find.version)
         expect_site_at_work
