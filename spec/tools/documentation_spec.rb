@@ -62,7 +62,8 @@ RSpec.describe 'the documentation' do
     sources = Dir.glob('{data,files,lib,manifests,native,plans,tasks,templates,types}/**/*', base: root)
                  .grep_v(%r{\Anative/tests/|\.md\z}).select { |file| File.file?(File.join(root, file)) }
     addresses = sources.flat_map do |file|
-      text.call(file).scrub.scan(%r{\b(docs/[\w/.-]+\.(?:md|yaml))(?:#([\w-]+))?}).map { |found| [file, *found] }
+      text.call(file).scrub.scan(%r{\b(CHANGELOG\.md|docs/[\w/.-]+\.(?:md|yaml))(?:#([\w-]+))?})
+          .map { |found| [file, *found] }
     end
     broken = addresses.reject do |_, page, anchor|
       File.exist?(File.join(root, page)) && (anchor.nil? || anchors.call(page).include?(anchor))

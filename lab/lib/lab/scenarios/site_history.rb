@@ -32,7 +32,7 @@ module Lab
       expect count == 2, "there were #{count} full transfers"
     end
 
-    # As docs/module-upgrades.md has it. The cluster would repair a new difference by itself, but not such an old one.
+    # As the changelog has it. The cluster would repair a new difference by itself, but not such an old one.
     def expect_way_to_missing_table
       change(BY_BACKUP.merge('cluster_parameters' => { 'accept' => [{ 'code' => 'comparison_due' }] }))
       server.apply_own_catalog

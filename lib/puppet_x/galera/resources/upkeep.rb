@@ -95,7 +95,7 @@ module PuppetX
         appliers = Tuning::Appliers.new(server, places['config_file'])
         count = appliers.excess or return
         Change.new("set #{Tuning::Appliers::NAME} = 1 in the running database server, because #{count} appliers can " \
-                   'lose rows (docs/module-upgrades.md#rows-lost-by-parallel-appliers)') { appliers.restore_default }
+                   'lose rows (CHANGELOG.md#rows-lost-by-parallel-appliers)') { appliers.restore_default }
       end
 
       # A Synced server may start again, which adopts a cluster that others have made. So may a server with somebody's
