@@ -5,7 +5,7 @@ require_relative '../support/copy_trial'
 
 # Each row is what a site does while db1 is copied. Its cells say how a transfer and a backup must end, and how many
 # seconds a commit on db1 may wait. In every cell a copy that succeeds equals db1, and db1 then serves with the site's
-# settings. docs/replication.md explains the cells in which MariaDB's own programs seem to fare better.
+# settings. docs/development/transfers.md explains the cells in which MariaDB's own programs seem to fare better.
 RSpec.describe 'a copy of a member' do
   pool = ['thread_handling = pool-of-threads', 'thread_pool_max_threads = 16', 'thread_pool_size = 2']
   engines = ['wsrep_mode = REPLICATE_MYISAM,REPLICATE_ARIA']
