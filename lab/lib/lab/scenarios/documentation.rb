@@ -201,6 +201,8 @@ Lab::Scenario.define 'how-to', 'docs/how-to.md to the letter, section by section
       follow(how_to, heading, happens.fetch(heading, {}))
       expect_together
     end
+    follow(Lab::Guide.new('docs/trying-plans.md', domain: Lab::Settings::DOMAIN), 'Run a plan on a node')
+    expect_together
   end
 ensure
   back_to_usual
