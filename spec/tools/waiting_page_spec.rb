@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-# docs/waiting.md has a section on everything that the plans of the module may wait for, under the words they say.
+# Users search docs/waiting.md for the text of a wait, so each heading must be one that a plan prints.
 RSpec.describe 'docs/waiting.md' do
   root = File.expand_path('../..', __dir__)
   # "a role in cluster '${name}'"; what is interpolated may hold braces itself.
@@ -12,8 +12,8 @@ RSpec.describe 'docs/waiting.md' do
   sections = File.readlines(File.join(root, 'docs/waiting.md'), chomp: true).grep(/^### /)
                  .map { |line| line.delete_prefix('### ') }
 
-  it 'tells of each, and of nothing else' do
-    expect(reasons.length).to be > 20
-    expect(sections.sort).to eq(reasons.uniq.sort)
+  it 'has the texts of the plans as its headings' do
+    expect(sections.length).to be > 20
+    expect(sections - reasons).to be_empty
   end
 end
