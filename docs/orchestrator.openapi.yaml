@@ -1175,6 +1175,7 @@ components:
         status: {type: object}
         active_alerts:
           type: array
+          description: a store that is full or cannot be used, a taken status port, and certificates that expire soon or cannot be used
           items:
             type: object
             required: [severity, message]
