@@ -488,7 +488,7 @@ components:
         text/plain:
           schema: {type: string, enum: [running]}
     NotRunning:
-      description: not running
+      description: not running; error means that the store is full
       content:
         text/plain:
           schema: {type: string, enum: [error, starting, stopping, standby, unknown]}
