@@ -34,8 +34,8 @@
 # @param command_timeout
 #   The time after which either command is killed and has failed, in seconds up to 3600 or with a unit.
 # @param wait
-#   How long a run waits for its turn, in seconds or with a unit: 10 seconds to an hour. A later turn waits
-#   for the node's next agent run.
+#   How long a run waits for its turn, in seconds or with a unit: 10 seconds to an hour. After that, the node
+#   keeps its place in the line for its next agent run.
 # @param orchestrator_url
 #   The URL of the orchestrator, or an array of those that share a PostgreSQL store. Default: port 8146 of the node's
 #   Puppet Servers.

@@ -143,6 +143,16 @@ tests:
     - *a_is_back_late
     - { run: c, set: { release: 2 }, expect: restarting().empty }
     - { after: 10s, expect: ["restarting() == ['c']", "turns() == ['none', 'waits', 'has']"] }
+    - { resources: { c: { Galera_rolling_step: changed } } }
+    - { run: b, expect: "restarting() == ['b']" }
+
+  an offer is withdrawn when another node goes away:
+    - *formed
+    - *a_restarts
+    - { run: b, set: { release: 2, wait: 3600 } }
+    - *a_is_back_late
+    - expect: $offer != undef
+    - { reinstall: c, resources: { c: { 'Galera_rolling_step[check web]': skipped } }, expect: $offer == undef }
 
   a turn never expires, and the node that has not used it goes first:
     - *formed
@@ -208,6 +218,12 @@ tests:
     - *a_is_back
     - expect: $nodes.values.map |$node| { $node.has_turn } == [undef, true, undef]
 
+  a correction waits for a node whose command has failed:
+    - *formed
+    - *a_cannot_drain
+    - { run: b, set: { release: 2, crashed: true }, resources: { b: { 'Galera_rolling_step[check web]': failed } } }
+    - { run: b, set: { release: 3, crashed: false }, log: it is not available on a }
+
   a correction waits for a node that is down:
     - *formed
     - *a_fails
@@ -249,10 +265,10 @@ tests:
   an operator's restart that fails is not repeated, and one that could not begin is:
     - *formed
     - *a_ordered
-    - { run: a, resources: { a: { 'Galera_rolling_step[restart web]': { result: failed, data: before } } }, expect: "orders()[0] == 'due'" }
-    - { run: a, resources: { a: { 'Galera_rolling_step[restart web]': { result: failed, data: drain } } }, expect: "orders()[0] == 'due'" }
     - { run: a, resources: { a: { 'Galera_rolling_step[restart web]': skipped } } }
     - { run: a, catalog_done: { failed: ['Service[web]'] }, expect: "orders()[0] == 'due'" }
+    - { run: a, resources: { a: { 'Galera_rolling_step[restart web]': { result: failed, data: before } } }, expect: "orders()[0] == 'due'" }
+    - { run: a, resources: { a: { 'Galera_rolling_step[restart web]': { result: failed, data: drain } } }, expect: "orders()[0] == 'due'" }
     - { run: a, resources: { a: { 'Galera_rolling_step[restart web]': failed } }, expect: "orders()[0] == undef" }
 
   an operator's restart does not pass a refused change:
