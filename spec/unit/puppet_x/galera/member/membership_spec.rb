@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require 'spec_helper'
 require_relative '../../../../support/plan_helper'
 require 'puppet_x/galera/member/membership'
 
