@@ -28,6 +28,7 @@ class GaleraTask
     },
     'rebuild' => -> { change(:rebuild, [@member], 'timeout', 'from', 'discard', 'cancel', 'force') },
     'open_copy' => -> { invoke(:open_copy, [*@parameters['directory']], options('close', 'service')) },
+    'explain_start' => -> { invoke(:explain_start, [], options('service')) },
     'pause' => -> { change(:pause, [], 'timeout', 'for', 'until') },
     'resume' => -> { change(:resume, [], 'timeout') },
     'backup' => -> { job(:backup, 'timeout', 'title') },
