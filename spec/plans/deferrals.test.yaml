@@ -57,6 +57,36 @@ tests:
     - expect: $turn.number == 0 and $trial_of == undef
     - *in_window
 
+  a parameter that waits for the window holds up no setting, and does not reach the file with it:
+    - *formed
+    - run: db1
+      set: { client_tls: { certificate: /a.pem, key: /a.key, names: [db] } }
+      resources: { db1: { Galera_client_certificate: &certificate { data: { expires: 4000000000 } } } }
+      expect:
+        galera::host[db1]: needs_restart() and settings() =~ /ssl_cert/
+    - run: db1
+      set: { override_options: { mysqld: { max_connections: 500 } } }
+      resources:
+        Galera_certificate: unchanged
+        Galera_observe: *synced
+        db1:
+          Galera_client_certificate: *certificate
+          Galera_settings: { data: { applied: $resource.apply, pending: [] } }
+      expect:
+        galera::host[db1]:
+          - '"${resources_to_sync}" =~ /80-galera.cnf/'
+          - settings_in_file() =~ /bind-address/ and settings_in_file() !~ /ssl_cert/
+    - resources: { File: changed, Galera_certificate: unchanged, Galera_observe: *synced }
+      expect:
+        galera::host[db1]:
+          - $proven == $override_options and needs_restart()
+          - $server.started_with =~ /max_connections = 500/ and $server.started_with !~ /ssl_cert/
+    - *no_turn
+    - run: db1
+      set: { client_tls: ~ }
+      expect:
+        galera::host[db1]: '!needs_restart() and $server.written =~ /max_connections = 500/'
+
   so does an upgrade:
     - *formed
     - { run: db1, set: { package_ensure: latest }, resources: { db1: { Package: noop } }, awaiting: the window }
