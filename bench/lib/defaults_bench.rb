@@ -63,9 +63,7 @@ class DefaultsBench
     Puppet.initialize_settings
     operator = FakeOperator.new(@servers.map { |one| { 'certname' => one.name, 'address' => one.address } })
     PuppetX::Plan::Operator.define_singleton_method(:at) { |*, **| operator }
-    @proxy = ModuleHaproxy.new(proxy: PROXY, bind: "#{PROXY}:3306", read_bind: "#{PROXY}:3307") do |text|
-      text.gsub(/(\d):3306 check port 9200/, '\1:3306 check port 920\1')
-    end
+    @proxy = ModuleHaproxy.new(proxy: PROXY, bind: "#{PROXY}:3306", read_bind: "#{PROXY}:3307")
   end
 
   def measure(name)

@@ -6,6 +6,10 @@
 
 namespace plan::transport {
 
+std::string http_url(const std::string& host, std::uint16_t port) {
+  return "http://" + (host.find(':') == std::string::npos ? host : "[" + host + "]") + ":" + std::to_string(port);
+}
+
 std::optional<std::string> fetch_header(const std::string& url, const char* name, std::chrono::milliseconds timeout) {
   // The handle is kept for its cache of host names.
   thread_local const std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> handle(curl_easy_init(), &curl_easy_cleanup);

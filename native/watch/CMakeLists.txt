@@ -17,8 +17,9 @@ find_library(SYSTEMD systemd REQUIRED)
 find_package(OpenSSL REQUIRED)
 
 plan_layer(watch
-  SOURCES system/blocked_file.cc system/disk_space.cc system/galera_links.cc system/ip_address.cc system/keepalive.cc
-          system/log.cc system/port_probe.cc system/server_socket.cc system/systemd.cc system/vital_signs.cc
+  SOURCES system/disk_space.cc system/galera_links.cc system/ip_address.cc system/keepalive.cc
+          system/log.cc system/port_probe.cc system/server_socket.cc system/sync_probe.cc system/systemd.cc system/vital_signs.cc
+          system/transfer_port.cc
           member/card.cc member/components.cc member/seen.cc member/server_state.cc member/status_files.cc
           meters/disk_meter.cc meters/gcache_meter.cc meters/long_work.cc meters/replication_meter.cc
           meters/isolation_meter.cc meters/lock_meter.cc meters/symptom_meter.cc
@@ -31,10 +32,11 @@ plan_layer(watch
           recovery/read_lock_meter.cc
           recovery/gcache_syncer.cc
           duties/availability.cc duties/conditions.cc duties/duties.cc duties/fault_history.cc duties/trouble.cc
-          health/check_log.cc health/fence_witness.cc health/health_server.cc
+          health/check_log.cc health/fence_witness.cc health/health_server.cc health/port_check.cc
           writer/binlog_filters.cc writer/client_sockets.cc writer/election.cc writer/elector.cc writer/lock_plugin.cc
           writer/proxies.cc writer/stop_notice.cc writer/writer_sessions.cc writer/writer_table.cc writer/writer_term.cc
           writer/wait_exemption.cc
+          quarantine/disk_guard.cc quarantine/peer_disk.cc quarantine/quarantine.cc
           runs/pacing.cc runs/puppet_agent.cc runs/run_conditions.cc
           board.cc call.cc observer.cc service.cc teller.cc watcher.cc
   DEPENDS protocol transport datadir base

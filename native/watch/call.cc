@@ -112,6 +112,8 @@ json::object write_details(const Seen& seen) {
   all["settings"] = std::move(settings);
   add_duties(all, seen.duties);
   if (!seen.lock_suspects.empty()) all["lock_suspects"] = write_suspects(seen.lock_suspects);
+  if (seen.awaited_joiner) all["awaited_joiner"] = printable(*seen.awaited_joiner);
+  if (seen.writes_stalled && seen.answer.cluster_weight) all["cluster_weight"] = *seen.answer.cluster_weight;
   if (seen.low_disk) all["low_disk"] = printable(*seen.low_disk);
   if (seen.history.crashes > 0) all["crashes"] = seen.history.crashes;
   if (seen.history.replication_was_off) all["replication_was_off"] = true;

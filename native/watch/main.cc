@@ -13,11 +13,13 @@
 
 #include "base/openssl.h"
 #include "transport/client.h"
+#include "watch/health/port_check.h"
 #include "watch/recovery/saved_view.h"
 #include "watch/service.h"
 #include "watch/sql/client_probe.h"
 #include "watch/sql/database.h"
 #include "watch/system/log.h"
+#include "watch/writer/binlog_filters.h"
 #include "watch/writer/stop_notice.h"
 
 namespace {
@@ -46,9 +48,11 @@ int hand_over(const plan::watch::Options& options) {
   return 1;
 }
 
-int await_peer(const std::string& components_file) {
-  plan::watch::await_peer_of_view(components_file, plan::watch::galera_listens,
+int await_peer(const plan::watch::Options& options) {
+  plan::watch::await_peer_of_view(options.watcher.components, plan::watch::galera_listens,
                                   [] { std::this_thread::sleep_for(std::chrono::milliseconds(500)); });
+  plan::transport::initialize();
+  plan::watch::await_open_port(options.cards, options.watcher.status, [] { return plan::watch::server_options(0); });
   return 0;
 }
 
@@ -88,7 +92,8 @@ std::optional<int> parse(int argc, char** argv, Arguments& arguments) {
   app.add_flag_callback("--unavailable-when-read-only", [&] { options.rules.when_read_only = false; }, "503 while the server is read-only");
   app.add_flag("--reserve-writer", options.rules.reserve_writer, "Be the writer only while no other member can");
   app.add_flag("--hand-over", arguments.hands_over, "Before the server stops: if it is the writer, give it up to 10 seconds to hand over");
-  app.add_flag("--await-peer", arguments.awaits_peer, "Before the server starts: wait if Galera would restore a cluster that lacks writes");
+  app.add_flag("--await-peer", arguments.awaits_peer, "Before the server starts: wait if Galera would restore a cluster that lacks writes,\n"
+               "or if no other member reaches port 4568");
   app.add_option("--probe", arguments.probed, "Check once whether this server serves a client: prints served, refused or unknown")
       ->option_text("PID")->check(CLI::Range(1, kMaxInt));
   app.add_option("--cards", options.cards, "Where agent runs write the watcher's settings (default: " + options.cards + ")")
@@ -115,7 +120,7 @@ int main(int argc, char** argv) {
   if (arguments.probed) return probe_once(*arguments.probed, options.cards);
   options.watcher.probe = options.cards;
   options.watcher.components = options.cards + "/" + std::string(plan::watch::kComponentsFile);
-  if (arguments.awaits_peer) return await_peer(options.watcher.components);
   options.watcher.status = "/var/lib/galera-member/status";
+  if (arguments.awaits_peer) return await_peer(options);
   return run(options);
 }

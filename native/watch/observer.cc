@@ -29,6 +29,7 @@
 #include "watch/system/disk_space.h"
 #include "watch/system/log.h"
 #include "watch/system/systemd.h"
+#include "watch/system/transfer_port.h"
 #include "watch/system/vital_signs.h"
 
 namespace plan::watch {
@@ -88,6 +89,7 @@ struct Observer::State {
   bool connected = false;           // at that time
   Clock::time_point last_reply{};   // to a client, while the probe timed out
   std::optional<LocalTables> local_tables = {};
+  std::vector<std::string> directories = {};  // of the last answer
 
   Status connect();
   Result<Unit> look_at_unit();
@@ -200,6 +202,7 @@ Seen Observer::State::seen_with(Server server, Answer answer, const std::string&
   Seen seen{.server = server, .answer = std::move(answer), .agent = look_at_agent(), .boot_id = boot,
             .invocation = invocation};
   if (seen.answer.sql == Sql::ok) seen.pid = last.main_pid;
+  seen.main_pid = last.main_pid;
   seen.replication = meter.measure(seen.answer, Clock::now());
   seen.gcache = gcache_meter.measure(seen.answer, Clock::now());
   if (prober) seen.probed = prober->poll(probe_target(last.main_pid, seen.answer)).value_or(Probed{});
@@ -210,7 +213,10 @@ Seen Observer::State::seen_with(Server server, Answer answer, const std::string&
     seen.probed.accounts_lost = has_empty_account_file(last.main_pid);
     seen.answer.no_accounts = has_started_without_accounts(last.main_pid);
   }
-  seen.full_disk = first_full(seen.answer.directories);
+  // A server that has ended on a full disk no longer names its directories.
+  if (!seen.answer.directories.empty()) directories = seen.answer.directories;
+  const bool has_ended = seen.answer.sql == Sql::none;
+  seen.full_disk = first_full(has_ended ? directories : seen.answer.directories);
   seen.low_disk = first_low(seen.answer.directories);
   seen.work = status_files.read();  // first, because a comparison removes the tables' marks before it is done
   seen.history = history.observe(server, seen.answer, Clock::now());
@@ -222,6 +228,7 @@ Seen Observer::State::seen_with(Server server, Answer answer, const std::string&
                    symptom_probes(last.main_pid, traffic, links), polled);
   if (seen.probed.timed_out && traffic.has_replied(last.main_pid, seen.answer.port)) last_reply = Clock::now();
   seen.slow_logins = seen.probed.timed_out && Clock::now() < last_reply + SilenceMeter::kHangTime;
+  if (seen.writes_stalled && seen.answer.local_state == "Donor/Desynced") seen.awaited_joiner = awaited_joiner(last.main_pid);
   seen.donates_online = long_work.is_donating_online();
   seen.failed_starts = starts.observe(server, long_work.is_transferring());
   return seen;

@@ -20,6 +20,8 @@
 #include "watch/health/check_log.h"
 #include "watch/health/fence_witness.h"
 #include "watch/health/health_server.h"
+#include "watch/health/port_check.h"
+#include "watch/quarantine/disk_guard.h"
 #include "watch/system/log.h"
 #include "watch/writer/elector.h"
 #include "watch/writer/stop_notice.h"
@@ -62,7 +64,11 @@ void drain(const Descriptor& events) {
 class Service {
  public:
   explicit Service(const Options& options) : options_(options), board_(options.cards, watcher_settings()) {}
-  ~Service() { elector_.stop(); }   // its thread asks the board, whose threads ask it
+  // Their threads ask the board, whose threads ask them.
+  ~Service() {
+    elector_.stop();
+    disk_guard_.stop();
+  }
   Status run();
 
  private:
@@ -72,6 +78,7 @@ class Service {
   [[nodiscard]] Availability available(const std::vector<std::optional<Seen>>& seen) const;
   [[nodiscard]] Assessment duties_of(const Seen& seen) const;
   [[nodiscard]] bool is_disabled() const;
+  [[nodiscard]] bool has_no_successor() const { return elector_.is_writer() && !disk_guard_.others_can_go_on(); }
   [[nodiscard]] std::string drained_invocation(const Seen& seen) const;
   [[nodiscard]] Elector::Member candidate(const std::vector<std::optional<Seen>>& seen) const;
   Availability answer_check(const HealthServer::Request& request);
@@ -82,8 +89,10 @@ class Service {
   std::atomic<bool> port_closed_ = false;
   mutable std::atomic<bool> foreign_marker_ = false;
   Elector elector_{options_.health_port.value_or(0), options_.handover_timeout, options_.cards, options_.watcher.runs};
+  DiskGuard disk_guard_{options_.health_port.value_or(0), options_.cards, options_.watcher.runs};
   Board board_;
   CheckLog checks_{options_.watcher.runs + "/health-checks.json"};   // used only by the thread of the next one
+  Knocker knocker_;                                                  // likewise
   std::unique_ptr<HealthServer> health_;
   Topic port_;
 };
@@ -94,6 +103,8 @@ Status Service::run() {
   if (!events) return events.error();
   if (auto read = board_.read(); !read) return read;
   if (options_.health_port) elector_.start([this] { return candidate(board_.seen(kStuck)); });
+  if (options_.health_port) disk_guard_.start([this] { return candidate(board_.seen(kStuck)).seen; });
+  record_health_port(options_.cards, options_.health_port);
   open_health();
   delay_daemon(stop);
   sd_notify(0, "READY=1");
@@ -160,12 +171,12 @@ std::string Service::drained_invocation(const Seen& seen) const {
 Availability Service::available(const std::vector<std::optional<Seen>>& seen) const {
   const auto server = std::ranges::find_if(seen, [](const auto& one) { return one && one->answer.sql != Sql::none; });
   return availability(seen, options_.rules, drained_invocation(server == seen.end() ? Seen{} : **server), is_disabled(),
-                      elector_.has_displaced());
+                      elector_.has_displaced(), has_no_successor());
 }
 
 Assessment Service::duties_of(const Seen& seen) const {
   return assess(seen, {options_.rules, options_.health_port && is_disabled(), is_drained(seen, drained_invocation(seen)),
-                       elector_.has_displaced(), elector_.proxy_addresses()});
+                       elector_.has_displaced(), elector_.proxy_addresses(), has_no_successor(), disk_guard_.is_in_force()});
 }
 
 // A node has one database server. Its other members are arbitrators.
@@ -194,6 +205,8 @@ Availability Service::answer_check(const HealthServer::Request& request) {
 Availability Service::answer_path(const HealthServer::Request& request, const Availability& general, Elector::Member member) {
   if (request.path == Elector::kMembersPath) return elector_.answer_member(member.fitness);
   if (request.path == Elector::kNamePath) return elector_.answer_name();
+  if (request.path.starts_with(kKnockPath)) return knocker_.answer(member.seen, request.peer, request.path.substr(kKnockPath.size()));
+  if (request.path == kDiskPath) return disk_guard_.answer_peer(member.seen);
   if (request.path.starts_with(kFencePath)) return answer_about_fence(request.path.substr(kFencePath.size()));
   checks_.record(request.peer, general.available, CheckLog::Clock::now());
   if (request.path == Elector::kPath) {

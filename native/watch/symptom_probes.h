@@ -4,7 +4,6 @@
 #include <string>
 
 #include "watch/meters/symptom_meter.h"
-#include "watch/system/blocked_file.h"
 #include "watch/system/vital_signs.h"
 
 namespace plan::watch {
@@ -13,8 +12,7 @@ namespace plan::watch {
 inline SymptomMeter::Probes symptom_probes(int pid, ClientTraffic& traffic, GaleraLinks& links) {
   const std::string process = "/proc/" + std::to_string(pid);
   return {.serves_clients = [&traffic, pid](int port) { return traffic.has_replied(pid, port); },
-          .disk = {[process] { return disk_waits_of(process); },
-                   [process](const std::string& thread) { return awaited_disk(process, thread); }},
+          .disk = [process] { return disk_waits_of(process); },
           .peers = [&links, pid](std::size_t expected) { return links.read(pid, expected); }};
 }
 

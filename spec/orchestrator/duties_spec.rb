@@ -20,7 +20,9 @@ RSpec.describe 'The reports of real watchers' do
   RecordedReports::SERIES.each do |series|
     it "give each code on MariaDB #{series}", :aggregate_failures do
       codes = { 'commit_stuck' => 'writes_stalled', 'member_isolated' => 'member_down',
-                'writer_locked' => 'member_desynced' }
+                'writer_locked' => 'member_desynced', 'ist_port_closed' => 'writes_stalled',
+                'exchange_lost' => 'writes_stalled', 'disk_hangs' => 'disk_slow',
+                'start_awaits_port' => 'transfer_failing' }
       (RecordedReports.codes - %w[healthy member_hangs own_rows read_only]).each do |name|
         ['healthy', name].each { |one| cluster.replay(one, series: series) }
         expect(cluster.entries.map { |one| one['code'] }).to include(codes.fetch(name, name))

@@ -40,6 +40,24 @@ RSpec.describe 'The status on a terminal' do
         expect(text).to include('does not finish a commit that the others have', way_out['db1'])
       end
 
+      it 'names the port at which a donor waits, and blames no server or session' do
+        cluster.replay('ist_port_closed', series: series)
+        expect(text.lines[1]).to include('open port 4568 of 127.0.1.3')
+        expect(text).not_to match(/kill -s|KILL session|SHOW PROCESSLIST/)
+      end
+
+      it 'names the full disk and the way out when the others have lost their state exchange' do
+        cluster.replay('exchange_lost', series: series)
+        expect(text.lines[1]).to match(/bring back db3.*full disk at \S+data/)
+        expect(text).to match(/its disk at \S+ is full/)
+      end
+
+      it 'does not advise to kill a server that its watcher keeps out of the way' do
+        cluster.replay('disk_hangs', series: series)
+        expect(text).to include('has a disk that hangs', 'catches up by itself')
+        expect(text).not_to include('kill')
+      end
+
       it 'names the session that has locked the writer' do
         cluster.replay('writer_locked', series: series)
         expect(text).to match(/KILL session \d+ \(dumper@\S+\), which has the lock/).and include('no client can write')

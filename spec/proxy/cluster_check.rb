@@ -28,8 +28,7 @@ RSpec.describe 'The clients of two proxies' do
     allow(PuppetX::Plan::Operator).to receive(:at).and_return(orchestrator)
     addresses.map do |address|
       ModuleHaproxy.new(proxy: address, bind: "#{address}:3306", read_bind: "#{address}:3307") do |text|
-        text.gsub(/(\d):3306 check port 9200/, '\1:3306 check port 920\1').gsub(/ 127.0.1.\d:3306/,
-                                                                                "\\0 source #{address}")
+        text.gsub(/ 127.0.1.\d:3306/, "\\0 source #{address}")
       end
     end
   end

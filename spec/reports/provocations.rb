@@ -28,7 +28,7 @@ module Provocations
       with_file('tmp/clustercheck.disabled', all) do
         record('no_health_port_available', all) { |now| now['health_port'] == 'disabled' }
       end
-      db3.watch(db1.health_port)
+      db3.watch(db1.address)
       record('health_port_failing') { |now| now['health_port'] == 'closed' && now['client'] == 'served' }
       db3.watch
     },
@@ -162,6 +162,30 @@ module Provocations
     }
   }.freeze
 
+  STALLS = {
+    'closed_port' => lambda {
+      db3.stop('TERM')
+      close_port(4568)
+      db3.check_before_start do
+        record('start_awaits_port') { |now| now['closed-port'] }
+        open_ports
+      end
+      close_port(4568)
+      db3.launch
+      db3.await { |now| now['local_state'].to_s.start_with?('Joining') }
+      sessions = [db1, db2].map { |one| one.session("INSERT shop.t VALUES (); DO SLEEP(0.1);\n" * 200) }
+      record('ist_port_closed', all) { all.any? { |one| one.report.dig('gauges', 'lag_seconds').to_i >= 20 } }
+      open_ports
+      sessions.each(&:close)
+      db3.await_start
+    },
+    'quarantine' => lambda {
+      with_frozen_disk(db3) do
+        write_rows.tap { record('disk_hangs') { |now| now['codes'].include?('quarantined') } }
+      end.close
+    }
+  }.freeze
+
   DATA = {
     'replication' => lambda {
       with('wsrep_on', 'OFF') { record('replication_off') }
@@ -223,5 +247,18 @@ module Provocations
     }
   }.freeze
 
-  ALL = CLIENTS.merge(LOAD, WRITER, MACHINE, DATA).freeze
+  # These need luck and leave no whole cluster, so they run only by name.
+  RARE = {
+    'lost_exchange' => lambda {
+      db1.sql('CREATE TABLE shop.large (id INT PRIMARY KEY, v LONGBLOB)')
+      all.each { |one| one.stop('TERM').then { one.start('--skip-log-bin') } } # the logs would fill their disk
+      sessions = lose_state_exchange
+      with_full_disk(db3) { record('exchange_lost', all) { |now| now['writes_stalled'] || now['full_disk'] } }
+      db2.frozen { db1.await { |now| now['cluster_status'] == 'non-Primary' } } # the status advises that
+      sessions.each(&:close)
+      db1.sql('DROP TABLE shop.large')
+    }
+  }.freeze
+
+  ALL = CLIENTS.merge(LOAD, WRITER, MACHINE, STALLS, DATA).freeze
 end

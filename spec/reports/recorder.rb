@@ -21,7 +21,8 @@ class Recorder
 
   def call(names)
     WatchedCluster.form(*all)
-    (names.empty? ? Provocations::ALL.values : Provocations::ALL.fetch_values(*names)).each do |provocation|
+    known = Provocations::ALL.merge(Provocations::RARE)
+    (names.empty? ? Provocations::ALL.values : known.fetch_values(*names)).each do |provocation|
       all.each do |one|
         one.await do |now|
           now['client'] == 'served' && now['codes'].empty? && now['paused_percent'] < 50
@@ -68,6 +69,22 @@ class Recorder
     system('fsfreeze', '--unfreeze', server.path('disk'), exception: true)
   end
 
+  def close_port(port)
+    system('nft', 'add table t; add chain t c { type filter hook input priority 0; }; ' \
+                  "add rule t c tcp dport #{port} drop", exception: true)
+  end
+
+  def open_ports
+    system('nft flush ruleset', exception: true)
+  end
+
+  def with_full_disk(server)
+    filler = server.path('disk/filler')
+    system('fallocate', '--length', `df --output=avail -B1 #{server.path('disk')}`[/\d+/], filler, exception: true)
+    yield
+    File.delete(filler)
+  end
+
   def with_db1_as_writer
     checked_by_proxy do
       with('read_only', 'ON', [db2, db3]) do
@@ -89,6 +106,22 @@ class Recorder
 
   def write_rows(count = 100)
     db1.session((['INSERT INTO shop.t VALUES ()'] * count).join(";\n"), '--user=app')
+  end
+
+  # It happens in some of the cases in which a member leaves while others send large write sets. Returns their sessions.
+  def lose_state_exchange
+    40.times do
+      sessions = [db1, db2].each_with_index.map do |one, id|
+        commit = "BEGIN; INSERT large VALUES (#{id}, REPEAT('x', 6e6)); DELETE FROM large WHERE id = #{id}; COMMIT;"
+        one.session("USE shop; #{commit} SELECT 1; #{commit * 8} SELECT 2").tap(&:readline)
+      end
+      db3.stop('TERM')
+      return sessions unless sessions.all? { |one| one.wait_readable(40) }
+
+      sessions.each(&:close)
+      db3.start('--skip-log-bin')
+    end
+    raise 'Galera has finished each state exchange'
   end
 
   def checked_by_proxy(query = '')

@@ -14,7 +14,7 @@ class WatchedServer
 
   GROUPS = '/srv/groups'
   OWN_FOLDERS = 'mount --bind "$0/member" /var/lib/galera-member && mount --bind "$0/tmp" /var/tmp && ' \
-                'mount -t tmpfs tmpfs /run/galera-watch && exec "$@"'
+                'mount --bind "$0/run" /run/galera-watch && exec "$@"'
 
   attr_reader :name, :address, :health_port, :pid
 
@@ -24,7 +24,7 @@ class WatchedServer
     @program = watcher
     @name = "db#{number}.example.com"
     @address = "127.0.1.#{number}"
-    @health_port = 9200 + number
+    @health_port = 9200
     @unit = "galera-reports-#{SecureRandom.hex(4)}.service"
     FileUtils.mkdir_p([*%w[disk logs member/status tmp cards].map { |one| path(one) }, "#{GROUPS}/#{@unit}"])
     FileUtils.touch(path('member/released'))
@@ -66,8 +66,25 @@ class WatchedServer
 
   def start(*more)
     launch(*more)
+    await_start
+  end
+
+  def await_start
     await { |now| now['local_state'] == 'Synced' }
     enter('active', 'running')
+  end
+
+  # What the unit runs before a start. Its requests must come from the member's address, as they do outside of loopback.
+  def check_before_start
+    File.write(path('.my.cnf'), "[mysqld]\n#{options.grep(/wsrep-.*address/).map { |one| one[2..] }.join("\n")}\n")
+    route = %w[local 127.0.1.0/24 dev lo table local]
+    system('ip', 'route', 'add', *route, 'src', address, exception: true)
+    check = spawn({ 'HOME' => path('') }, 'unshare', '--mount', 'sh', '-c', OWN_FOLDERS, path(''), @program,
+                  '--await-peer', '--cards', path('cards'))
+    enter('activating', 'starting')
+    yield
+    Timeout.timeout(60) { Process.wait(check) }
+    system('ip', 'route', 'del', *route, exception: true)
   end
 
   def frozen
@@ -107,12 +124,25 @@ class WatchedServer
     raise "#{name} reports #{now}\n#{`tail -n 15 #{path('*.log')}`}"
   end
 
-  def watch(port = health_port)
+  def watch(at = address)
     unwatch
+    FileUtils.rm_rf(path('run'))
+    start_watcher(at)
+  end
+
+  # As systemd does after a crash: the next watcher finds the files in /run.
+  def kill_and_restart_watcher
+    Process.kill('KILL', @watcher) && Process.wait(@watcher)
+    start_watcher(address)
+  end
+
+  def start_watcher(at)
+    FileUtils.mkdir_p(path('run'))
     File.write(path('cards/member.json'), JSON.generate(card))
     @watcher = spawn({ 'DBUS_SYSTEM_BUS_ADDRESS' => "unix:path=#{path('bus')}" }, 'unshare', '--mount', 'sh', '-c',
                      OWN_FOLDERS, path(''), @program, '--cards', path('cards'),
-                     '--health-port', port.to_s, %i[out err] => [path('watcher.log'), 'a'])
+                     '--health-address', at, '--health-port', health_port.to_s,
+                     %i[out err] => [path('watcher.log'), 'a'])
   end
 
   def unwatch

@@ -19,6 +19,7 @@ module StatusCases
       see([1, 2], server: 'starting', sql: 'none',
                   work: { server: { task: 'transfer', seconds: 80, read_bytes: 30_000_000 } })
     }],
+    'a start waits for its port' => ['transfer_failing', 'open that port', -> { replay('start_awaits_port') }],
     'a large transaction' => ['large_transaction', 'wait for the large', -> { replay('large_transaction') }],
     'a busy thread pool' => ['member_overloaded', 'wait for the peak', -> { replay('member_overloaded', on: ALL) }],
     'a read lock' => ['member_desynced', 'unless a backup', -> { replay('member_desynced', on: 2) }],

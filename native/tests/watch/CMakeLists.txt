@@ -12,6 +12,7 @@ plan_test(watch PARTS 4
           stop_notice_test.cc silence_meter_test.cc fence_witness_test.cc departures_test.cc saved_view_test.cc
           read_lock_meter_test.cc
           port_probe_test.cc isolation_meter_test.cc lock_meter_test.cc recorded_poll.cc writer_table_test.cc
+          port_check_test.cc quarantine_test.cc
           galera_links_test.cc table_store_test.cc wait_exemption_test.cc
           provider_options_test.cc
           gcache_syncer_test.cc

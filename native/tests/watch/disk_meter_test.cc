@@ -9,10 +9,7 @@ class DiskMeterTest : public testing::Test {
  protected:
   // One poll a second, with a thread that begins so many waits for the disk in each. Returns the last result.
   bool after(int polls, const Answer& answer, int new_waits) {
-    const DiskMeter::Probes probes{[&] {
-                                     return DiskWaits{{"7", waits_ += new_waits}};
-                                   },
-                                   [](const std::string&) { return Disk::of_data; }};
+    const DiskMeter::ReadWaits probes = [&] { return DiskWaits{{"7", waits_ += new_waits}}; };
     bool slow = false;
     for (int i = 0; i < polls; ++i) slow = meter_.is_slow(answer, probes, now_ += std::chrono::seconds(1));
     return slow;
@@ -50,23 +47,17 @@ TEST_F(DiskMeterTest, HangsOnlyInOneLongWaitWithoutACommit) {
   EXPECT_TRUE(meter_.hangs());
   after(600, {.sql = Sql::ok, .seqno = 2}, 0);
   EXPECT_TRUE(meter_.hangs());
-  after(1, waiting, 1);
+  after(1, waiting, 2);
   EXPECT_FALSE(meter_.hangs());
 }
 
-TEST(DiskMeter, TakesAnUnknownWaitForOneOnTheDiskThatIsKnownToHang) {
-  const auto hangs_with = [](const std::map<std::string, Disk>& threads) {
-    DiskWaits waits;
-    for (const auto& [thread, disk] : threads) waits[thread] = 1;
-    const DiskMeter::Probes probes{[&] { return waits; },
-                                   [&](const std::string& thread) { return threads.at(thread); }};
-    DiskMeter meter;
-    for (int i = 1; i < 30; ++i) meter.is_slow({.sql = Sql::silent}, probes, DiskMeter::Time(std::chrono::seconds(i)));
-    return meter.hangs();
-  };
-  EXPECT_TRUE(hangs_with({{"1", Disk::unknown}}));
-  EXPECT_FALSE(hangs_with({{"1", Disk::unknown}, {"2", Disk::other}}));
-  EXPECT_TRUE(hangs_with({{"1", Disk::of_data}, {"2", Disk::other}}));
+TEST_F(DiskMeterTest, StillHangsWhenTheKernelWakesTheThreadEachMinute) {
+  const Answer silent{.sql = Sql::silent};
+  for (int minute = 0; minute < 5; ++minute) {
+    after(59, silent, 0);
+    after(1, silent, 1);
+    EXPECT_TRUE(meter_.hangs());
+  }
 }
 
 }  // namespace

@@ -67,7 +67,6 @@ RecordedPoll read_poll(const json::object& all) {
                     .ran = all.at("ran").as_bool(),
                     .replied = all.at("replied").as_bool(),
                     .waits = json::value_to<DiskWaits>(all.at("waits")),
-                    .disks = json::value_to<std::map<std::string, int>>(all.at("disks")),
                     .links = {},
                     .survey = {}};
   for (const auto& silence : all.at("links").as_array()) poll.links.push_back({"", milliseconds(silence.as_int64())});
@@ -88,7 +87,6 @@ json::object fields_of(const RecordedPoll& poll) {
                    {"ran", poll.ran},
                    {"replied", poll.replied},
                    {"waits", json::value_from(poll.waits)},
-                   {"disks", json::value_from(poll.disks)},
                    {"links", links},
                    {"locks", poll.survey ? write_survey(*poll.survey) : json::value()}};
   if (answer.sql != Sql::ok) return all;

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <chrono>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -23,7 +22,6 @@ struct RecordedPoll {
   bool ran = true;  // the server has used the processor
   bool replied = false;
   DiskWaits waits;
-  std::map<std::string, int> disks;  // by thread: its Disk
   std::vector<GaleraLink> links;
   std::optional<LockSurvey> survey;
 };

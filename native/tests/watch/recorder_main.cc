@@ -37,10 +37,7 @@ class Recorder {
     poll.ran = std::exchange(cpu_, cpu) != cpu;
     if (poll.answer.port != 0) port_ = poll.answer.port;
     poll.replied = probes_.serves_clients(port_);
-    poll.waits = probes_.disk.waits();
-    for (const auto& [thread, count] : poll.waits) {
-      poll.disks[thread] = static_cast<int>(probes_.disk.awaited_disk(thread));
-    }
+    poll.waits = probes_.disk();
     poll.links = probes_.peers(2).value();
     isolation_.is_isolated(poll.answer, {}, probes_.peers, now);
     if (poll.answer.sql == Sql::ok) poll.survey = survey_if_due(poll.answer, now);

@@ -27,8 +27,8 @@ const std::map<std::string, Expectation> kTable{
     {"disk_hangs",          {{{18, 30}}, Cutting::once_replaced}},
     {"second_hang",         {{{18, 30}}, Cutting::once_replaced}},
     {"device_hangs",        {{{18, 30}}, Cutting::once_replaced}},
-    {"all_disks_hang",      {{{18, 30}}, Cutting::once_replaced}},  // no successor can commit its claim
-    {"binlog_disk_hangs",   {}},
+    {"binlog_disk_hangs",   {{{18, 30}}, Cutting::once_replaced}},
+    {"all_disks_hang",      {}},
     {"client_lock",         {}},
     {"remote_lock",         {{{7, 13}}}},
     {"local_lock",          {{{7, 13}}}},
@@ -49,8 +49,7 @@ struct Outcome {
 
 SymptomMeter::Probes probes_of(const RecordedPoll& poll) {
   return {.serves_clients = [&](int) { return poll.replied; },
-          .disk = {[&] { return poll.waits; },
-                   [&](const auto& thread) { return static_cast<Disk>(poll.disks.at(thread)); }},
+          .disk = [&] { return poll.waits; },
           .peers = [&](std::size_t) { return std::optional(poll.links); }};
 }
 
@@ -85,8 +84,9 @@ void check_cell(const std::string& row, const std::string& column) {
   SCOPED_TRACE(cell);
   const auto polls = read_recording("native/tests/watch/recorded/" + cell + ".jsonl");
   ASSERT_TRUE(std::ranges::any_of(polls, &RecordedPoll::in_trouble));
-  const Outcome found =
-      play(polls, {.has_displaced = row.starts_with("second_"), .proxies = {{"127.0.2.1", "127.0.2.2"}}});
+  const Outcome found = play(polls, {.has_displaced = row.starts_with("second_"),
+                                     .proxies = {{"127.0.2.1", "127.0.2.2"}},
+                                     .has_no_successor = row == "all_disks_hang"});
   const Expectation& expected = kTable.at(kTable.contains(cell) ? cell : row);
   EXPECT_EQ(found.cutting, expected.cutting);
   ASSERT_EQ(found.gave_up.has_value(), expected.gives_up.has_value()) << found.gave_up.value_or(0);

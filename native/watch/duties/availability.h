@@ -17,6 +17,7 @@ struct Availability {
   std::string state = {};       // for galera::haproxy: see Elector::answer_load_balancer
   std::string duties = {};      // see duty_header()
   std::size_t proxies = 0;      // for other members: how many reach this one
+  std::string disk = {};        // for other members: see disk_header()
 };
 
 // `drained`: the InvocationID of a server that is being drained
@@ -25,6 +26,6 @@ struct Availability {
 // `seen`: the members of this node, each with nothing if it has no recent poll. Such a member stays available.
 [[nodiscard]] Availability availability(const std::vector<std::optional<Seen>>& seen, const AvailabilityRules& rules,
                                         std::string_view drained = {}, bool disabled = false,
-                                        bool has_displaced = false);
+                                        bool has_displaced = false, bool has_no_successor = false);
 
 }  // namespace plan::watch

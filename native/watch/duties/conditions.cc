@@ -83,7 +83,7 @@ bool is_replication_off(const Answer& answer) {
 Conditions detect(const Seen& seen, const Circumstances& circumstances) {
   const Trouble trouble = diagnose(seen, circumstances);
   const bool overloaded = trouble == Trouble::overloaded;
-  const bool still_serves = overloaded || (trouble == Trouble::disk_hangs && seen.silence && !seen.silence->hangs);
+  const bool still_serves = seen.silence && (overloaded || (trouble == Trouble::disk_hangs && !seen.silence->hangs));
   const Answer& answer = still_serves ? seen.silence->last_answer : seen.answer;
   Conditions found{.disabled = circumstances.disabled,
                    .drained = circumstances.drained,
@@ -94,7 +94,8 @@ Conditions detect(const Seen& seen, const Circumstances& circumstances) {
                    .stays_full = seen.history.stays_full,
                    .disk_full = seen.full_disk.has_value(),
                    .disk_slow = seen.slow_disk,
-                   .disk_hangs = trouble == Trouble::disk_hangs};
+                   .disk_hangs = trouble == Trouble::disk_hangs,
+                   .quarantined = circumstances.quarantined};
   detect_in_data(seen, found);
   if (answer.sql == Sql::denied) {
     found.denies_everybody = answer.no_accounts;

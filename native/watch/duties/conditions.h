@@ -22,6 +22,8 @@ struct Circumstances {
   bool drained = false;
   bool has_displaced = false;  // it has just replaced a writer that still ran, whose fault may come with its clients
   std::optional<std::set<std::string>> proxies = {};  // their addresses; nothing unless all are a galera::haproxy
+  bool has_no_successor = false;                      // it is the writer, and a hung disk would stop the next one, too
+  bool quarantined = false;                           // see quarantine/quarantine.h
 };
 
 struct Conditions {
@@ -61,6 +63,7 @@ struct Conditions {
   bool disk_full_and_behind = false;
   bool disk_slow = false;
   bool disk_hangs = false;
+  bool quarantined = false;
 
   bool accounts_lost = false;
   bool own_rows = false;

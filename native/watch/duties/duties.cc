@@ -88,6 +88,7 @@ constexpr auto kDutyTable = std::to_array<DutyRow>({
   {&C::slow_logins,          "member_overloaded", W::fit,      R::open,   D::yes,  D::yes,  kState},
   {&C::large_transaction,    "large_transaction", W::fit,      R::open,   D::yes,  D::yes,  kState},
   {&C::read_locked,          "read_locked",       W::fit,      R::open,   D::yes,  D::yes,  kState},
+  {&C::quarantined,          "quarantined",       W::busy,     R::open,   D::yes,  D::yes,  kState},
   {&C::donor,                "donor",             W::busy,     R::open,   D::yes,  D::yes,  kState},
   {&C::reserve,              "reserve_writer",    W::reserve,  R::open,   D::yes,  D::yes,  kState},
 });

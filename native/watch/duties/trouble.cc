@@ -26,8 +26,13 @@ bool is_client_lock(const LockSuspects& suspects, const Circumstances& circumsta
 
 }  // namespace
 
+bool is_held_by_disk(const Seen& seen) {
+  return seen.disk_hangs || (seen.disk_stuck && seen.slow_disk && seen.silence && seen.silence->hangs);
+}
+
 Trouble diagnose(const Seen& seen, const Circumstances& circumstances) {
   if (seen.isolated) return Trouble::isolated;
+  if (is_held_by_disk(seen) && circumstances.has_no_successor) return Trouble::overloaded;
   if (seen.disk_hangs) return Trouble::disk_hangs;
   // Statements that take all threads of the pool look like a deadlock. One move tells the two apart.
   if (seen.silence) return seen.silence->hangs && !circumstances.has_displaced ? Trouble::hangs : Trouble::overloaded;

@@ -20,9 +20,12 @@ enum class Trouble : std::uint8_t {
   hangs,         // it has answered nobody, and may have a deadlock
 
   // The cause would follow.
-  overloaded,
+  overloaded,  // or its disk hangs, and would stop the next writer, too
   client_lock,
 };
+
+// The server has committed nothing, or answered nobody, for 20 seconds, and has waited for a disk meanwhile.
+[[nodiscard]] bool is_held_by_disk(const Seen& seen);
 
 [[nodiscard]] Trouble diagnose(const Seen& seen, const Circumstances& circumstances);
 

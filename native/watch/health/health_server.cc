@@ -35,6 +35,7 @@ std::string answer_to(std::string_view request, const Availability& found) {
   std::string text = found.available ? "HTTP/1.1 200 OK\r\n" : "HTTP/1.1 503 Service Unavailable\r\n";
   if (!found.state.empty()) text += "Galera-State: " + found.state + "\r\n";
   if (found.proxies != 0) text += "Galera-Proxies: " + std::to_string(found.proxies) + "\r\n";
+  if (!found.disk.empty()) text += "Galera-Disk: " + found.disk + "\r\n";
   if (!found.duties.empty()) text += "Galera-Duties: " + found.duties + "\r\n";
   text += "Content-Type: text/plain\r\nConnection: close\r\nCache-Control: no-store\r\nContent-Length: " +
           std::to_string(body.size()) + "\r\n\r\n";

@@ -69,6 +69,7 @@ bool differs(const Seen& before, const Seen& now) {
   moved.answer.seqno = now.answer.seqno;
   moved.answer.counters = now.answer.counters;
   moved.replication = now.replication;
+  moved.disk_stuck = now.disk_stuck;
   moved.gcache = now.gcache;
   moved.probed.accounts = now.probed.accounts;
   moved.probed.last_own_write = now.probed.last_own_write;

@@ -104,6 +104,7 @@ struct Answer {
   std::optional<std::int64_t> cluster_weight = {};  // of all members of its component
   std::optional<std::chrono::milliseconds> suspect_timeout = {};   // the provider's option evs.suspect_timeout
   std::string gcache_file = {};
+  std::int64_t servers = 0;                         // the members of its component, without arbitrators
 
   bool operator==(const Answer&) const = default;
 };
@@ -287,6 +288,7 @@ struct Seen {
   std::string health_port = {};                // Availability::cause; empty without a port
   WriterReport writer = {};
   int pid = 0;                                 // of the server that has answered
+  int main_pid = 0;                            // also of one that is silent
   FailedStarts failed_starts = {};
   std::optional<std::string> low_disk = {};
   bool slow_disk = false;
@@ -295,11 +297,13 @@ struct Seen {
   DutyReport duties = {};
   std::optional<Silence> silence = {};
   bool slow_logins = false;                    // while it answers the clients that it has
+  bool disk_stuck = false;                     // see disk_meter.h
   bool disk_hangs = false;                     // see disk_meter.h
   bool isolated = false;                       // see isolation_meter.h
   LockSuspects lock_suspects = {};             // none on a donor
   bool read_locked = false;                    // it is desynced, has such suspects, and has committed nothing lately
   bool donates_online = false;                 // it sends its data by mariabackup, and so can take writes
+  std::optional<std::string> awaited_joiner = {};  // it commits nothing while it tries to connect to this address
   ViewOnDisk view_on_disk = ViewOnDisk::none;  // of a server that starts
 
   bool operator==(const Seen&) const = default;

@@ -10,7 +10,6 @@
 #include <string>
 
 #include "watch/meters/long_work.h"
-#include "watch/system/blocked_file.h"
 
 namespace plan::watch {
 
@@ -27,23 +26,20 @@ class DiskMeter {
   // Twice as long as a snapshot usually freezes a file system
   static constexpr std::chrono::seconds kHangTime{20};
 
-  struct Probes {
-    std::function<DiskWaits()> waits;  // reads a file for each thread, so it is called only while writes wait
-    std::function<Disk(const std::string& thread)> awaited_disk;
-  };
+  // Reads a file for each thread, so it is called only while writes wait.
+  using ReadWaits = std::function<DiskWaits()>;
 
   // Takes each poll.
-  bool is_slow(const Answer& answer, const Probes& probes, Time now);
+  bool is_slow(const Answer& answer, const ReadWaits& read_waits, Time now);
   // Makes it sample although no write waits.
   void sample_now(Time now) { sample_until_ = now + kSamplingTime; }
   // Whether a thread has been in the same wait for the last two samples, without a commit
   [[nodiscard]] bool is_stuck() const { return stuck_; }
-  // The same for kHangTime, on the disk of the data. Galera then cannot write its gcache, and the others go on without
-  // this server. If only another disk hangs, its appliers wait, and flow control would stop the next writer, too.
+  // The same for kHangTime
   [[nodiscard]] bool hangs() const { return hangs_; }
 
  private:
-  void add_sample(const Probes& probes, Time now);
+  void add_sample(DiskWaits waits, Time now);
 
   std::optional<std::int64_t> seqno_;
   Time sample_until_{}, sampled_{};

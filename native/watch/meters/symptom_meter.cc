@@ -11,6 +11,7 @@ void SymptomMeter::observe(Seen& seen, const Poll& poll, const Probes& probes, T
   seen.writes_stalled = stall_.is_stalled(seen.answer, now);
   if (isolation_.is_in_doubt(now)) disk_.sample_now(now);
   seen.slow_disk = disk_.is_slow(answer, probes.disk, now);
+  seen.disk_stuck = disk_.is_stuck();
   seen.disk_hangs = disk_.hangs();
   observe_lock(seen, poll.donates, now);
   seen.isolated = isolation_.is_isolated(answer, {disk_.is_stuck(), !seen.lock_suspects.empty()}, probes.peers, now);

@@ -26,7 +26,7 @@ class SymptomMeter {
   // These take time, so they are called only when their answer matters.
   struct Probes {
     std::function<bool(int port)> serves_clients;  // since the last call
-    DiskMeter::Probes disk;
+    DiskMeter::ReadWaits disk;
     IsolationMeter::ReadLinks peers;
   };
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "watch/system/keepalive.h"
+#include "watch/system/transfer_port.h"
 
 namespace plan::watch {
 namespace {
@@ -38,9 +39,8 @@ boost::json::object WorkMonitor::poll(const Seen& seen, WorkMeter::Time now) {
 
 void WorkMonitor::guard_transfers() {
   constexpr int kFullTransferPort = 4444;
-  constexpr int kIncrementalTransferPort = 4568;
   for (const int pid : pids_in_unit(sources_)) {
-    if (const auto error = enable_keepalives(pid, {kFullTransferPort, kIncrementalTransferPort})) {
+    if (const auto error = enable_keepalives(pid, {kFullTransferPort, kIstPort})) {
       keepalives_.say(Level::warning, "cannot enable keepalives for state transfers: " + error.message() +
                                           "; if a donor loses power and this member then hangs, kill its server");
     }

@@ -6,6 +6,7 @@
 #include <cstring>
 #include <filesystem>
 #include <map>
+#include <sstream>
 #include <string>
 #include <utility>
 
@@ -38,7 +39,7 @@ constexpr const char* kStatus =
     " 'wsrep_local_recv_queue', 'wsrep_local_send_queue', 'wsrep_flow_control_paused_ns', 'wsrep_flow_control_sent',"
     " 'wsrep_flow_control_requested', 'Threads_connected', 'wsrep_replicated_bytes', 'wsrep_received_bytes',"
     " 'wsrep_local_cached_downto', 'Threads_running', 'Innodb_buffer_pool_bytes_dirty', 'wsrep_gcomm_uuid', 'Acl_users',"
-    " 'wsrep_cluster_weight', 'wsrep_received')";
+    " 'wsrep_cluster_weight', 'wsrep_received', 'wsrep_incoming_addresses')";
 // Sessions that wait for a lock or for their commit. One that waits for a row looks like one that works. A read that
 // waits for wsrep_sync_wait is "starting", too, but shows nothing about writes.
 constexpr const char* kWaiting =
@@ -122,12 +123,16 @@ Counters read_counters(const Rows& rows) {
 }
 
 std::optional<std::int64_t> read_weight(const Rows& rows) {
-  constexpr std::string_view kName = "pc.weight = ";
-  const std::string options = text(rows, "wsrep_provider_options").value_or("");
-  const auto found = options.find(kName);
-  if (found == std::string::npos) return std::nullopt;
-  const auto begin = found + kName.size();
-  return number({{"weight", options.substr(begin, options.find(';', begin) - begin)}}, "weight");
+  const auto weight = provider_option(text(rows, "wsrep_provider_options").value_or(""), "pc.weight");
+  return number({{"weight", weight.value_or("")}}, "weight");
+}
+
+// An arbitrator has an empty address.
+std::int64_t count_servers(const Rows& rows) {
+  std::istringstream addresses(text(rows, "wsrep_incoming_addresses").value_or(""));
+  std::int64_t count = 0;
+  for (std::string address; std::getline(addresses, address, ',');) count += address.empty() ? 0 : 1;
+  return count;
 }
 
 std::vector<std::string> read_directories(const Rows& rows) {
@@ -183,6 +188,7 @@ Answer read(const Rows& rows) {
   answer.no_accounts = number(rows, "Acl_users") == 0;
   answer.weight = read_weight(rows);
   answer.cluster_weight = number(rows, "wsrep_cluster_weight");
+  answer.servers = count_servers(rows);
   answer.suspect_timeout = suspect_timeout(text(rows, "wsrep_provider_options").value_or(""));
   // During an incremental transfer the server replays views of which it was no member.
   if (number(rows, "wsrep_local_index")) answer.view = number(rows, "wsrep_cluster_conf_id");

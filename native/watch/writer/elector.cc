@@ -78,6 +78,11 @@ bool Elector::is_active() const {
   return active_;
 }
 
+bool Elector::is_writer() const {
+  const std::lock_guard lock(mutex_);
+  return role_ == Role::writer;
+}
+
 bool Elector::reads_wait() const {
   const std::lock_guard lock(mutex_);
   return reads_wait_;

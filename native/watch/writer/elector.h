@@ -54,6 +54,7 @@ class Elector {
   [[nodiscard]] Availability answer_load_balancer(const Member& member, const Availability& general) const;
   [[nodiscard]] Availability answer_name() const;
   [[nodiscard]] bool is_active() const;
+  [[nodiscard]] bool is_writer() const;
   [[nodiscard]] bool reads_wait() const;                                       // see ReadProbe
   [[nodiscard]] bool has_displaced() const;                                    // see Election
   [[nodiscard]] std::optional<std::set<std::string>> proxy_addresses() const;  // see Circumstances

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "transport/plain_http.h"
 #include "watch/sql/client_probe.h"
 #include "watch/system/server_socket.h"
 #include "watch/writer/binlog_filters.h"
@@ -73,11 +74,6 @@ const char* column_offered(const WriterRow& row) {
   return row.offered == Offer::prompt ? "1" : "0";
 }
 
-std::string url_of(const std::string& node_address, std::uint16_t port) {
-  const std::string host = without_port(node_address);
-  return "http://" + (host.find(':') == std::string::npos ? host : "[" + host + "]") + ":" + std::to_string(port);
-}
-
 }  // namespace
 
 Result<WriterIdentity> WriterTable::open(const Seen& seen) {
@@ -106,7 +102,7 @@ Result<WriterIdentity> WriterTable::open(const Seen& seen) {
   if (result.ok()) result = session.run(kOpen);
   if (result.rows.empty()) return error_of(result);
   self_.member = result.rows.front().at(0);
-  self_.url = url_of(result.rows.front().at(1), health_port_);
+  self_.url = transport::http_url(without_port(result.rows.front().at(1)), health_port_);
   session_.emplace(std::move(session));
   return self_;
 }

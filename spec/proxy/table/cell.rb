@@ -10,6 +10,8 @@ module WriterTable
 
     # More than the 16 write sets after which flow control would stop the cluster
     ENOUGH_WRITES = 40
+    # Such pauses are added up: a few writes between two of them are no recovery.
+    LONG_PAUSE = 15
 
     # +pause+: the longest time without an acknowledged write. +stale+: reads that missed one.
     # +failed_reads+: how many of the cuts are reads that the row lets fail.
@@ -18,7 +20,9 @@ module WriterTable
         "#{moved ? 'moved' : 'stayed'}, #{pause.round} s without writes, #{cuts} cut, #{stale} stale"
       end
 
-      def meets?(moves_within)
+      def meets?(moves_within, resumes_within)
+        return false if resumes_within && pause > resumes_within
+
         stale.zero? && (moves_within ? moved && pause <= moves_within : !moved && cuts == failed_reads)
       end
     end
@@ -35,7 +39,9 @@ module WriterTable
 
     def run
       @row.after_first_fault ? play_first_fault : site.settle
-      with_clients(@column) { @recording ? record { play(@row) } : play(@row) }
+      result = with_clients(@column) { @recording ? record { play(@row) } : play(@row) }
+      site.await_whole_cluster
+      result
     end
 
     private
@@ -124,7 +130,8 @@ module WriterTable
     end
 
     def pause
-      gaps.map { |earlier, later| later - earlier }.max
+      lengths = gaps.map { |earlier, later| later - earlier }
+      [lengths.max, lengths.grep(LONG_PAUSE..).sum].max
     end
 
     def end_of_pause

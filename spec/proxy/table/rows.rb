@@ -3,8 +3,10 @@
 module WriterTable
   # A kind of trouble. +course+ runs in a Cell. With +moves_within+, writes must go on after so many seconds, on another
   # member; without it, the writer must stay and no session may be cut. With +stops_read_port+, no other member can
-  # apply the last write, so their reads may fail.
-  Row = Struct.new(:course, :moves_within, :cuts_rack, :after_first_fault, :stops_read_port, keyword_init: true)
+  # apply the last write, so their reads may fail. With +resumes_within+, writes must go on after so many seconds,
+  # on the same member.
+  Row = Struct.new(:course, :moves_within, :cuts_rack, :after_first_fault, :stops_read_port, :resumes_within,
+                   keyword_init: true)
 
   def self.stays(**more, &course)
     Row.new(course: course, **more)
@@ -19,9 +21,31 @@ module WriterTable
     'pool_blocked' => moves(within: 35) { fill_pool(clients: 12, seconds: 45, once: true) { last(45) } },
     'short_freeze' => stays { site.freeze([site.writer], 'disk') { last(10) } },
     'disk_hangs' => moves(within: 45) { site.freeze([site.writer], 'disk') { last(60) } },
-    'device_hangs' => moves(within: 45) { site.freeze([site.writer], 'storage') { last(60) } },
-    # The member's appliers hang, too, so flow control would stop the next writer.
-    'binlog_disk_hangs' => stays { site.freeze([site.writer], 'logs') { last(40) } },
+    'device_hangs' => moves(within: 35) { site.freeze([site.writer], 'storage') { last(75) } },
+    'binlog_disk_hangs' => moves(within: 35) { site.freeze([site.writer], 'logs') { last(75) } },
+    'device_of_pair_hangs' => moves(within: 35) do
+      site.without(site.others.last) { site.freeze([site.writer], 'storage') { last(75) } }
+    end,
+    'device_of_donor_hangs' => moves(within: 35) { desynced { site.freeze([site.writer], 'storage') { last(75) } } },
+    'other_device_hangs' => stays(stops_read_port: true, resumes_within: 35) do
+      site.freeze([site.others.first], 'storage') { last(50) }
+    end,
+    # Its watcher dies before the verdict, and again when the server is out of the cluster.
+    'other_device_and_watcher' => stays(stops_read_port: true, resumes_within: 48) do
+      sick = site.others.first
+      site.freeze([sick], 'storage') do
+        [12, 40].each do |seconds|
+          last(seconds)
+          sick.kill_and_restart_watcher
+        end
+      end
+    end,
+    'other_device_of_pair_hangs' => stays(stops_read_port: true) do
+      site.without(site.others.last) { site.freeze([site.others.first], 'storage') { last(45) } }
+    end,
+    'two_devices_hang' => stays(stops_read_port: true) do
+      site.freeze([site.writer, site.others.first], 'storage') { last(45) }
+    end,
     'all_disks_hang' => stays(stops_read_port: true) { site.freeze(site.servers, 'disk') { last(40) } },
     'client_lock' => stays { read_lock(site.write_port(user: 'dumper'), dumps: true) { last(30) } },
     'remote_lock' => moves(within: 20) { read_lock(direct(user: 'dumper'), dumps: true) { last(40) } },
@@ -59,6 +83,7 @@ module WriterTable
   # Each row with the traffic that could mislead the watcher, and with reads where they could be stale
   TELLING = %w[
     overload/reads pool_blocked/none short_freeze/reads disk_hangs/{none,pings,reads,monitor} device_hangs/reads
+    device_of_{pair,donor}_hangs/none other_device_{hangs,and_watcher,of_pair_hangs}/writes two_devices_hang/pings
     binlog_disk_hangs/reads all_disks_hang/{pings,reads} client_lock/{reads,monitor,superuser} remote_lock/reads
     local_lock/{reads,monitor,superuser} stuck_thread/reads short_link_loss/reads link_lost/reads
     link_and_disk/reads link_heals_first/reads link_and_lock/reads second_hang/reads second_pool_blocked/none

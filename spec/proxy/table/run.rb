@@ -26,7 +26,8 @@ begin
     recording = "native/tests/watch/recorded/#{names.join('+')}.jsonl" if options[:record]
     result = WriterTable::Cell.new(site, row, WriterTable::COLUMNS.fetch(names.last), recording: recording).run
     name = names.join('/')
-    puts "#{result.meets?(WriterTable::SLOWER.fetch(name, row.moves_within)) ? 'passed' : 'FAILED'} #{name}: #{result}"
+    passed = result.meets?(WriterTable::SLOWER.fetch(name, row.moves_within), row.resumes_within)
+    puts "#{passed ? 'passed' : 'FAILED'} #{name}: #{result}"
   end
 ensure
   site.remove

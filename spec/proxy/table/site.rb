@@ -13,6 +13,8 @@ module WriterTable
       CREATE USER monitor, dumper, admin; GRANT SELECT, PROCESS, RELOAD ON *.* TO monitor, dumper;
       GRANT ALL ON *.* TO admin
     SQL
+    # A user's own option of Galera, which watchers must set back
+    OWN_OPTIONS = 'gcs.fc_limit=17'
     # Stands in for the orchestrator, from which a proxy learns the members.
     FakeOperator = Struct.new(:rows) do
       def overviews(*, **)
@@ -41,11 +43,7 @@ module WriterTable
       servers.each do |one|
         system("#{mount_new_disk('logs')} && install -d -o mysql logs disk/tmp", chdir: one.path(''), exception: true)
       end
-      WatchedCluster.form(*servers) do |one|
-        # Threads that are left from one cell would keep the pool of the next from filling.
-        %W[--thread-handling=pool-of-threads --thread-pool-size=2 --thread-pool-idle-timeout=1
-           --tmpdir=#{one.path('disk/tmp')}] + defaults
-      end
+      WatchedCluster.form(*servers) { |one| server_options(one) }
       servers.first.sql(SCHEMA)
       operator = FakeOperator.new(servers.map { |one| { 'certname' => one.name, 'address' => one.address } })
       PuppetX::Plan::Operator.define_singleton_method(:at) { |*, **| operator }
@@ -59,13 +57,30 @@ module WriterTable
 
     # New watchers have forgotten the faults of the last cell.
     def settle
-      servers.each { |one| one.await { |now| now['local_state'] == 'Synced' && now['cluster_size'] == 3 } }
+      await_whole_cluster
       servers.each(&:watch)
       roles = direct? ? [nil] : %w[writer candidate]
       servers.each do |one|
         one.await { |now| now['client'] == 'served' && now['codes'].empty? && roles.include?(now['writer']) }
       end
       find_writer
+    end
+
+    def await_whole_cluster
+      servers.each do |one|
+        one.await do |now|
+          now['local_state'] == 'Synced' && now['cluster_size'] == 3 && !now['codes'].include?('quarantined')
+        end
+        options = one.sql('SHOW GLOBAL VARIABLES LIKE "wsrep_provider_options"')
+        raise "#{one.name} has #{options[/gcs.fc_limit = \d+/]}" unless options.include?('gcs.fc_limit = 17;')
+      end
+    end
+
+    def without(server)
+      server.stop('TERM')
+      yield
+    ensure
+      server.start(*server_options(server))
     end
 
     def find_writer
@@ -117,6 +132,12 @@ module WriterTable
 
     private
 
+    # Threads that are left from one cell would keep the pool of the next from filling.
+    def server_options(server)
+      %W[--thread-handling=pool-of-threads --thread-pool-size=2 --thread-pool-idle-timeout=1
+         --tmpdir=#{server.path('disk/tmp')} #{server.options.last};#{OWN_OPTIONS}] + defaults
+    end
+
     # A release gets those that it has.
     def defaults
       return WatchedCluster::DEFAULTS unless @release
@@ -149,8 +170,7 @@ module WriterTable
     def proxy_at(address)
       ports = { bind: "#{address}:3306", read_bind: "#{address}:3307" }
       ModuleHaproxy.new(proxy: address, **ports, **{ root: @release }.compact) do |text|
-        text.gsub(/(\d):3306 check port 9200/, '\1:3306 check port 920\1')
-            .gsub(/ 127.0.1.\d:3306/, "\\0 source #{address}")
+        text.gsub(/ 127.0.1.\d:3306/, "\\0 source #{address}")
       end
     end
   end

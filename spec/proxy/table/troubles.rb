@@ -30,6 +30,13 @@ module WriterTable
       holder.stop
     end
 
+    def desynced
+      site.writer.sql('SET GLOBAL wsrep_desync = ON')
+      yield
+    ensure
+      site.writer.sql('SET GLOBAL wsrep_desync = OFF')
+    end
+
     # The frozen storage holds a thread inside its commit until ptrace has stopped it. The tracer's end releases it.
     def stop_committing_thread
       tracer = site.freeze([site.writer], 'storage') do
