@@ -10,11 +10,11 @@ module Lab
     HOLD_UNIT = "/run/systemd/system/#{Settings::MARIADB_UNIT}.d"
 
     # A member that is not yet in its cluster must say so in one failed resource, and do all else in its catalog.
-    def expect_only_host_failed(run, saying:)
+    def expect_only_host_failed(run, saying:, applied: '90-extra.cnf')
       expect [4, 6].include?(run.code), "the run ended with #{run.code} (#{run.meaning}), not with failures"
       errors = run.output.lines.grep(/^(?:.*: )?Error: /)
       expect errors.any? { |line| line.match?(saying) }, "no error says #{saying.inspect}: #{errors.join}"
-      expect run.output.include?('90-extra.cnf]/ensure: defined'), 'the rest of the catalog was not applied'
+      expect run.output.include?("#{applied}]/ensure: defined"), 'the rest of the catalog was not applied'
       expect_no_dead_letters [run]
     end
 
@@ -77,7 +77,8 @@ Lab::Scenario.define 'parts-missing', 'no orchestrator or library: a new node fa
   change({})
   begin
     server.machine.run('mv', library = server.environment.path('modules/galera/lib/puppet_x/galera/native'), '/root')
-    expect_only_host_failed run_agent(member(2)), saying: /plan_engine\.so/
+    # The snapshot needs the library, too, and the site's option file comes after it.
+    expect_only_host_failed run_agent(member(2)), saying: /plan_engine\.so/, applied: '50-galera.conf'
   ensure
     server.machine.run('mv', '/root/native', library)
   end
