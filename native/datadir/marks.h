@@ -17,7 +17,7 @@ void require_full_transfer(const Directory& datadir, std::string_view reason);
 // Before the zero UUID or the view is changed, which would hide a crash during DDL
 void note_interrupted_ddl(const Directory& datadir);
 
-// Records that the server is ready, or may start again, with the present component.
+// Records that the server may start with its last component, even if that was forced.
 void accept_view(const Directory& datadir);
 
 // The server then joins as a new node, and Galera does not try to restore its last component.

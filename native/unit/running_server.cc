@@ -3,7 +3,6 @@
 #include <functional>
 
 #include "datadir/classify.h"
-#include "datadir/marks.h"
 #include "unit/environment.h"
 #include "unit/local_tables.h"
 #include "unit/repairs.h"
@@ -60,7 +59,7 @@ void mark_ready(const std::string& pid) {
   }
   keep_view(datadir, false);  // the copy from an earlier start must not count if this server crashes
   datadir.remove(datadir::kNeedsTransfer);
-  datadir::accept_view(datadir);
+  datadir.write(datadir::kReady, datadir::parse_view(datadir.read(datadir::kView).value_or("")).id);
 }
 
 void mark_stopping(const std::string& pid) {
