@@ -116,8 +116,8 @@ int main(int argc, char** argv) {
   Arguments arguments;
   if (const auto code = parse(argc, argv, arguments)) return *code;
   auto& options = arguments.options;
-  if (arguments.hands_over) return hand_over(options);
   if (arguments.probed) return probe_once(*arguments.probed, options.cards);
+  if (arguments.hands_over) return hand_over(options);
   options.watcher.probe = options.cards;
   options.watcher.components = options.cards + "/" + std::string(plan::watch::kComponentsFile);
   options.watcher.status = "/var/lib/galera-member/status";
