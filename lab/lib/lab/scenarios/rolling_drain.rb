@@ -68,7 +68,7 @@ end
 Lab::Scenario.define 'rolling-drain', 'behind HAProxy, changes and upgrades of three web servers fail no request' do
   with_other_service do
     all = cluster.members.map(&:name)
-    cluster.members.each { |machine| Lab::DebianPackages.offer(machine, 'web', %w[nginx curl socat needrestart]) }
+    cluster.members.each { |machine| Lab::DebianPackages.offer(machine, 'nginx', %w[nginx curl socat needrestart]) }
     declare_web('# 1')
     server.apply_own_catalog
     expect_ok run_nodes
