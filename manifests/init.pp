@@ -81,6 +81,7 @@ class galera (
       group   => 'root',
       mode    => '0755',
       content => file("galera/${program}-for-sst"),
+      require => File["${libexec_directory}/galera-unit"],
     }
   }
 

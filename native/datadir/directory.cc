@@ -35,10 +35,15 @@ AsOwner::AsOwner(FileOwner owner) {
   groups_of_root_ = std::move(groups);
   ::setfsgid(owner.group);
   ::setfsuid(owner.user);
-  PLAN_ASSERT(static_cast<uid_t>(::setfsuid(owner.user)) == owner.user);  // it returns the previous user, and no error
+  // It reports no error, but returns the previous user.
+  if (static_cast<uid_t>(::setfsuid(owner.user)) == owner.user) return;
+  become_root_again();
+  throw FileError("act as", "the owner of the data directory", EPERM);
 }
 
-AsOwner::~AsOwner() {
+AsOwner::~AsOwner() { become_root_again(); }
+
+void AsOwner::become_root_again() {
   if (!groups_of_root_) return;
   const int number = errno;
   ::setfsuid(0);

@@ -38,6 +38,8 @@ class AsOwner {
   AsOwner& operator=(const AsOwner&) = delete;
 
  private:
+  void become_root_again();
+
   std::optional<std::vector<gid_t>> groups_of_root_;
 };
 

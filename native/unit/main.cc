@@ -36,6 +36,7 @@ For MariaDB's unit:
 For agent runs and the unit's scripts:
   recover PROGRAM ARGUMENT... run a crash recovery, and end it if it spins
   certificate [ARGUMENT...]   print the self-signed certificate's file if a start would offer it to clients
+  program                     print the path of mariadbd
   socket PID                  print the socket of a running server
 )";
 
@@ -63,6 +64,7 @@ int run_command(const std::string& command, const Words& rest, const std::filesy
   if (command == "explain") return explain_start(rest, std::cout) ? 0 : 1;
   if (command == "start") start_server(rest, scripts);
   if (command == "record-version") return record_version();
+  if (command == "program") return print(server_program());
   if (command == "certificate") return print(offered_certificate(rest));
   if (command == "socket" && rest.size() == 1) return print(datadir::server_socket(std::stoi(rest[0])));
   if (command == "recover" && !rest.empty()) {

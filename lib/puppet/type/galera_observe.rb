@@ -196,31 +196,43 @@ Puppet::Type.newtype(:galera_observe) do
     end
   end
 
-  %i[retries restore local_tables verdict incomplete durable_writes running_defaults appliers released ready owned sizes
-     emergency].each do |upkeep|
-    newproperty(upkeep) do
-      desc 'See the table of upkeep above.'
-      newvalues(:done)
-      defaultto :done
+  upkeep = proc do
+    desc 'See the table of upkeep above.'
+    newvalues(:done)
+    defaultto :done
 
-      # Puppet retrieves all properties before it syncs the first, but each of these depends on the earlier ones.
-      def retrieve
-        :pending
-      end
+    # Puppet retrieves all properties before it syncs the first, but each of these depends on the earlier ones.
+    def retrieve
+      :pending
+    end
 
-      def insync?(_current)
-        (@change = provider.pending(name)).nil?
-      end
+    def insync?(_current)
+      (@change = provider.pending(name)).nil?
+    end
 
-      def sync
-        @change.apply
-      end
+    def sync
+      @change.apply
+    end
 
-      def change_to_s(_current, _desired)
-        @change.message
-      end
+    def change_to_s(_current, _desired)
+      @change.message
     end
   end
+
+  # One by one: the checker of plans reads the names of attributes from this file.
+  newproperty(:retries, &upkeep)
+  newproperty(:restore, &upkeep)
+  newproperty(:local_tables, &upkeep)
+  newproperty(:verdict, &upkeep)
+  newproperty(:incomplete, &upkeep)
+  newproperty(:durable_writes, &upkeep)
+  newproperty(:running_defaults, &upkeep)
+  newproperty(:appliers, &upkeep)
+  newproperty(:released, &upkeep)
+  newproperty(:ready, &upkeep)
+  newproperty(:owned, &upkeep)
+  newproperty(:sizes, &upkeep)
+  newproperty(:emergency, &upkeep)
 end
 
 return if Puppet.run_mode.server?

@@ -55,7 +55,8 @@ Puppet::Type.newtype(:galera_rolling_step) do
   end
 
   def restart_due?
-    declaration.service.running? && (self[:force] == true || declaration.pending.any?)
+    is_forced = self[:force] == true
+    declaration.service.running? && (is_forced || declaration.pending.any?)
   end
 
   def begin_step

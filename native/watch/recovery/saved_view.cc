@@ -13,6 +13,8 @@ namespace plan::watch {
 namespace {
 
 std::string text_of_file(const std::filesystem::path& directory, std::string_view name) {
+  // The service may not act as the server's account, so it follows none of its links.
+  if (std::error_code missing; std::filesystem::is_symlink(directory / name, missing)) return "";
   try {
     return datadir::Directory(directory).read(name).value_or("");
   } catch (const datadir::FileError&) {

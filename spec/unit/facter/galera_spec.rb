@@ -42,8 +42,7 @@ RSpec.describe 'The fact galera' do
   context 'when the files may not be read' do
     before do
       recorded(41, 1)
-      allow(File).to receive(:new).and_call_original
-      allow(File).to receive(:new).with(File.join(datadir, 'grastate.dat'), any_args).and_raise(Errno::EACCES)
+      allow(PuppetX::Galera::DatadirLibrary).to receive(:call).and_raise(Errno::EACCES)
     end
 
     it 'is absent for an ordinary user' do

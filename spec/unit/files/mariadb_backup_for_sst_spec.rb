@@ -3,6 +3,7 @@
 require 'fileutils'
 require 'open3'
 require 'tmpdir'
+require_relative '../../support/unit_programs'
 
 # With fakes of MariaDB's programs, and a server that does not pause. tools/test-transfer has the real ones.
 RSpec.describe 'files/mariadb-backup-for-sst' do
@@ -19,10 +20,10 @@ RSpec.describe 'files/mariadb-backup-for-sst' do
       #!/bin/sh
       exec sed -un -e "s/.*GLOBAL_STATUS.*/0 0 0 0 0\nend/p" -e t -e "s/.*'end';$/end/p"
     SH
-    { 'mariadb-backup-for-sst' => 'sst/mariadb-backup', 'run-backup' => 'run-backup',
-      'run-recovery' => 'run-recovery' }.each do |name, place|
+    { 'mariadb-backup-for-sst' => 'sst/mariadb-backup', 'run-backup' => 'run-backup' }.each do |name, place|
       FileUtils.install(File.expand_path("../../../files/#{name}", __dir__), "#{folder}/#{place}", mode: 0o755)
     end
+    FileUtils.ln_s(UnitPrograms::BUILT, folder)
     File.write("#{folder}/bin/mariadb-backup", <<~SH, perm: 0o755)
       #!/bin/sh
       echo '[00] 2026-01-01 10:00:00 Acquiring BACKUP LOCKS...' >&2

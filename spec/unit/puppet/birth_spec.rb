@@ -9,7 +9,8 @@ RSpec.describe 'The type galera_bootstrap at the birth of a cluster' do
   let(:config_file) { File.join(directory, '80-galera.cnf') }
   let(:state) { PuppetX::Galera::MemberState.new(File.join(directory, 'state'), File.join(directory, 'run')) }
   let(:server) do
-    instance_double(PuppetX::Galera::Server, datadir: directory, status: alone, error_log: nil, missing_folders: [])
+    instance_double(PuppetX::Galera::Server, datadir: directory, status: alone, error_log: nil, missing_folders: [],
+                                             options: [])
   end
   let(:alone) { PuppetX::Galera::Server::Status.new(sql: 'ok', galera: false, cluster_status: 'Disconnected') }
   let(:unit) { instance_double(PuppetX::Galera::Unit, name: 'mariadb.service', journal: ['[ERROR] no such thing']) }

@@ -76,7 +76,8 @@ RSpec.describe 'the steps of a turn' do
 
   context 'with an unusual health command' do
     it 'gives it all of health_timeout, also before the restart' do
-      rolling.merge!(health_command: "#{log('h')}; echo; sleep 0.3; #{log('H')}", health_timeout: 600)
+      # The clock jumps by 40 s after the first pause, when any deadline has been set, and the output wakes the reader.
+      rolling.merge!(health_command: "sleep 0.2; #{log('h')}; echo; sleep 0.3; #{log('H')}", health_timeout: 600)
       now = PuppetX::Galera::Command.method(:monotonic)
       allow(PuppetX::Galera::Command).to receive(:monotonic) { now.call + (40 * restarts.count('h')) }
       run(2, :restart)

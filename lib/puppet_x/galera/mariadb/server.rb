@@ -132,7 +132,7 @@ module PuppetX
       end
 
       def datadir
-        @datadir ||= configured('datadir') || DatadirLibrary.call(:datadir, @command.program)
+        @datadir ||= configured('datadir') || built_in_datadir
       end
 
       # The file in which it says what goes on; nil where that is the journal, or not known.
@@ -159,6 +159,11 @@ module PuppetX
       end
 
       private
+
+      # Facts ask this on every node, and one without MariaDB does not load the library.
+      def built_in_datadir
+        ServerProgram.installed? ? DatadirLibrary.call(:datadir, @command.program) : Datadir::DEFAULT
+      end
 
       # nil if the process has ended, or does not listen yet.
       def listening_socket

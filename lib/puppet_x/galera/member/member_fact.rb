@@ -33,10 +33,8 @@ module PuppetX
       private
 
       def of_member
-        return nil unless ServerProgram.installed? || File.directory?(ServerCommand::MEMBER_STATE)
-
         datadir = Datadir.new(@server.datadir)
-        return nil unless datadir.grastate?
+        return nil unless datadir.exist? && datadir.grastate?
 
         status = @server.status
         recorded = datadir.recorded_position
