@@ -32,7 +32,7 @@ module Lab
     def agent_runs
       cluster.members.sum do |machine|
         journal = machine.run('journalctl', '-u', AGENT_RUN, '--no-pager', '--output=cat')
-        journal.lines.count { |line| line.start_with?("Started #{AGENT_RUN}") }
+        journal.lines.count { |line| line.start_with?('Started ') }
       end
     end
   end
