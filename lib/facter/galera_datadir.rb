@@ -8,7 +8,7 @@ Facter.add(:galera_datadir) do
   setcode do
     datadir = PuppetX::Galera::Server.new.datadir
     File.realpath(datadir) if File.directory?(datadir)
-  rescue PuppetX::Plan::Native::Missing
+  rescue PuppetX::Galera::DatadirLibrary::Unavailable
     nil # on a member, the plan's resource reports that
   end
 end

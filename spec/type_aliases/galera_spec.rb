@@ -84,6 +84,7 @@ types = {
   'Repository' => [['/mnt/backup', 's3://backups', 's3://backups/a/b', 'sftp://u@host/a', 'sftp://u@[::1]:23/~/a'],
                    ['backup', 's3://', 'sftp://host/a', 'sftp://u:password@host/a', 'sftp://u@host', "/a\n", 'r:a']],
   'Rolling::Answer' => [[{ 'run' => 'r', 'away' => [] }], [{ 'run' => 'r', 'away' => [], 'refusal' => 'no' }]],
+  'Rolling::Refusal' => [%w[paused too_late], ['no', nil]],
   'Rolling::Report' => [[{ 'run' => 'r', 'pending' => true, 'asks' => false, 'away' => 'down' }], [{ 'run' => 'r' }]],
   'Service_name' => [%w[mariadb mariadb@1], ['mariadb.service', '', '../evil', 'a b']],
   'Shared' => [[{ 'seqno' => -1, 'invocation' => nil }], [{ 'seqno' => -2, 'invocation' => nil }, 1]],

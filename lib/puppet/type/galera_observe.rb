@@ -220,19 +220,21 @@ Puppet::Type.newtype(:galera_observe) do
   end
 
   # One by one: the checker of plans reads the names of attributes from this file.
-  newproperty(:retries, &upkeep)
-  newproperty(:restore, &upkeep)
-  newproperty(:local_tables, &upkeep)
-  newproperty(:verdict, &upkeep)
-  newproperty(:incomplete, &upkeep)
-  newproperty(:durable_writes, &upkeep)
-  newproperty(:running_defaults, &upkeep)
-  newproperty(:appliers, &upkeep)
-  newproperty(:released, &upkeep)
-  newproperty(:ready, &upkeep)
-  newproperty(:owned, &upkeep)
-  newproperty(:sizes, &upkeep)
-  newproperty(:emergency, &upkeep)
+  [
+    newproperty(:retries),
+    newproperty(:restore),
+    newproperty(:local_tables),
+    newproperty(:verdict),
+    newproperty(:incomplete),
+    newproperty(:durable_writes),
+    newproperty(:running_defaults),
+    newproperty(:appliers),
+    newproperty(:released),
+    newproperty(:ready),
+    newproperty(:owned),
+    newproperty(:sizes),
+    newproperty(:emergency)
+  ].each { |property| property.class_exec(&upkeep) }
 end
 
 return if Puppet.run_mode.server?

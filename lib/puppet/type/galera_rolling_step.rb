@@ -30,8 +30,8 @@ Puppet::Type.newtype(:galera_rolling_step) do
   end
 
   newproperty(:step) do
-    desc '`check` checks a new start, or one that has failed before. `follow` waits for the rolling services that ' \
-         'come first in the catalog. `restart` makes a pending restart.'
+    desc '`check` checks a new start, or one that has failed before. `follow` waits for the rolling services that
+      come first in the catalog. `restart` makes a pending restart.'
     newvalue(:check)
     newvalue(:follow)
     newvalue(:restart) { resource.begin_restart }

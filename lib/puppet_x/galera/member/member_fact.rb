@@ -26,7 +26,7 @@ module PuppetX
         of_member
       rescue Errno::EACCES, Server::Unreadable
         raise if Process.uid.zero?
-      rescue Plan::Native::Missing
+      rescue DatadirLibrary::Unavailable
         nil # on a member, the plan's resource reports that
       end
 

@@ -19,7 +19,7 @@ module PuppetX
 
         status = server.status
         status.sql != 'none' && (!status.disconnected? || places.any?(&:user_data?))
-      rescue SystemCallError, Server::Unreadable, Plan::Native::Missing
+      rescue SystemCallError, Server::Unreadable, DatadirLibrary::Unavailable
         true
       end
     end
