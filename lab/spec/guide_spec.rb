@@ -50,7 +50,8 @@ RSpec.describe Lab::Guide do
     guide = described_class.new('docs/how-to.md', domain: 'lab.test')
     expect(guide.headings).to include('Add a member', 'Replace a machine')
     expect(guide.steps('Add a member').map(&:kind)).to eq(%w[puppet console])
-    expect(guide.steps('Run a plan of your own').first.file).to eq('modules/hello/plans/greeter.plan')
+    authors = described_class.new('docs/trying-plans.md', domain: 'lab.test')
+    expect(authors.steps('Run a plan on a node').first.file).to eq('modules/hello/plans/greeter.plan')
   end
 
   # The scenarios install the module by the first block, and copy the example before the second one.
