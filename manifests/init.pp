@@ -17,6 +17,9 @@
 #   The option file for the cluster's settings, unless `galera::host` sets another one.
 # @param wsrep_provider
 #   The path of the Galera library, unless `galera::host` sets another one.
+# @param durable_gcache
+#   Whether the server syncs its gcache with each commit, so that members rejoin without a full state transfer after a
+#   power cut of all. Each commit then waits for a second sync. It takes effect at the server's next start.
 #
 # @example Another build of MariaDB
 #   class { 'galera':
@@ -29,6 +32,7 @@ class galera (
   String               $mariadbd          = '/usr/sbin/mariadbd',
   String               $config_file       = '/etc/mysql/mariadb.conf.d/80-galera.cnf',
   String               $wsrep_provider    = '/usr/lib/galera/libgalera_smm.so',
+  Boolean              $durable_gcache    = false,
 ) {
   ['libexec_directory', 'mariadbd', 'config_file', 'wsrep_provider'].each |$path| { galera::checked('path', $path) }
 
@@ -48,6 +52,15 @@ class galera (
 
   file { "${libexec_directory}/galera-unit":
     * => galera::member_program('galera-unit'),
+  }
+
+  # It stays when the parameter is turned off, because the programs that a running server starts still load it.
+  $gcache_library = if $durable_gcache { "${libexec_directory}/galera-durable-gcache.so" }
+  if $gcache_library {
+    file { $gcache_library:
+      *      => galera::member_program('galera-durable-gcache.so'),
+      before => File["${dropin_directory}/50-galera.conf"],
+    }
   }
 
   # In the catalog itself: a run with a cached catalog must not fail because the server is down.
@@ -131,6 +144,7 @@ class galera (
         'suse'            => $facts.dig('os', 'family') == 'Suse',
         'debian'          => $facts.dig('os', 'family') == 'Debian',
         'libexec'         => $libexec_directory,
+        'gcache_library'  => $gcache_library,
     }),
     require => File["${dropin_directory}/zz-galera.conf"],
   }

@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "datadir/buffer_pool.h"
+#include "datadir/gcache_file.h"
 #include "unit/self_signed.h"
 
 namespace plan::unit {
@@ -17,6 +18,13 @@ void add_gcache_size(const StartFacts& facts, const std::string& provider_option
   }
   start.arguments.push_back("--wsrep-provider-options=gcache.size=" + std::to_string(*facts.gcache_megabytes) + "M" +
                             (provider_options.empty() ? "" : ";") + provider_options);
+}
+
+// native/durable_gcache has the library.
+void preload_gcache_library(const StartFacts& facts, Start& start) {
+  if (facts.gcache_library.empty()) return;
+  start.variables["LD_PRELOAD"] = facts.preloaded + (facts.preloaded.empty() ? "" : ":") + facts.gcache_library;
+  start.variables["GALERA_DURABLE_GCACHE"] = datadir::gcache_file(facts.datadir, facts.options);
 }
 
 }  // namespace
@@ -44,6 +52,7 @@ void fit_buffer_pool(const StartFacts& facts, Start& start) {
 void add_member_settings(const StartFacts& facts, Start& start) {
   const std::string provider_options = facts.settings.value("wsrep-provider-options");
   add_gcache_size(facts, provider_options, start);
+  preload_gcache_library(facts, start);
   // MariaDB 10.5 has no wsrep_mode.
   if (facts.refuses_local_writes) {
     const std::string mode = facts.settings.value("wsrep-mode");

@@ -104,6 +104,8 @@ StartFacts read_start_facts(const Words& arguments) {
   facts.memory_bytes = usable_memory(variable("GALERA_ROOT", "/"));
   if (std::uintmax_t bytes = 0; absl::SimpleAtoi(variable("GALERA_MOST_TABLE_BYTES"), &bytes))
     facts.most_table_bytes = bytes;
+  facts.gcache_library = variable("GALERA_GCACHE_LIBRARY");
+  facts.preloaded = variable("LD_PRELOAD");
   facts.guards_events = !variable("GALERA_GUARDS_EVENTS").empty();
   facts.guards_replica = !variable("GALERA_GUARDS_REPLICA").empty();
   facts.by_galera_new_cluster = is_called_by_galera_new_cluster();

@@ -65,6 +65,8 @@ struct StartFacts {
   std::optional<std::int64_t> memory_bytes;
   // Copying more would noticeably delay every start.
   std::uintmax_t most_table_bytes = 1'000'000'000;
+  // With galera::durable_gcache, its library; and LD_PRELOAD of the site, such as jemalloc
+  std::string gcache_library, preloaded;
   bool guards_events = false;
   bool guards_replica = false;
   bool by_galera_new_cluster = false;

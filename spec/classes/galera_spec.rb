@@ -34,6 +34,20 @@ RSpec.describe 'galera' do
     is_expected.to contain_file(dropin).with_content(/^TimeoutStartSec=infinity$/)
   end
 
+  it 'preloads nothing by default' do
+    is_expected.to contain_file(dropin).without_content(/GCACHE/)
+  end
+
+  context 'with durable_gcache' do
+    let(:params) { { durable_gcache: true } }
+
+    it 'installs the library before the drop-in that names it' do
+      library = '/usr/local/lib/galera/galera-durable-gcache.so'
+      is_expected.to contain_file(library).that_comes_before("File[#{dropin}]")
+      is_expected.to contain_file(dropin).with_content(/^Environment=GALERA_GCACHE_LIBRARY=#{library}$/)
+    end
+  end
+
   it 'does not read what galera_new_cluster leaves behind' do
     is_expected.to contain_file(dropin).with_content(/^EnvironmentFile=$/)
   end

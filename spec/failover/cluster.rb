@@ -12,6 +12,7 @@ module Failover
     Shape = Struct.new(:servers, :arbitrators, :options)
     THREE = Shape.new(3, 0, {}).freeze
     RESTART_SECONDS = 5 # RestartSec of MariaDB's unit
+    LIBRARY = '/usr/local/lib/galera-durable-gcache.so'
     LOGS = 'build/test-failover'
     SCHEMA = ['CREATE DATABASE shop', 'CREATE TABLE shop.t (id BIGINT PRIMARY KEY, b LONGBLOB)'].freeze
 
@@ -19,6 +20,7 @@ module Failover
 
     def self.prepare_host(watcher)
       FileUtils.install(watcher, Machine::WATCHER, mode: 0o755)
+      FileUtils.install("build/release/bin/#{File.basename(LIBRARY)}", LIBRARY, mode: 0o644)
       FileUtils.mkdir_p(%w[/var/lib/galera-member /run/galera-watch])
       FileUtils.touch('/var/lib/galera-member/released')
       Certificates.write(Machine::SSL, 'db')
@@ -69,6 +71,19 @@ module Failover
       FileUtils.rm_f(server.data('gvwstate.dat'))
       server.start(address_for(server), '--wsrep-new-cluster', *more)
       await("#{server.name} to start a cluster") { server.synced?(1) }
+    end
+
+    # +durable+: as with galera::durable_gcache
+    def restart_with(*arguments, durable:)
+      wanted = servers.map do |one|
+        [durable ? { 'LD_PRELOAD' => LIBRARY, 'GALERA_DURABLE_GCACHE' => one.data('galera.cache') } : {}, arguments]
+      end
+      return if wanted == servers.map { |one| [one.environment, one.arguments] }
+
+      servers.reverse_each { |one| one.stop(:TERM) }
+      servers.zip(wanted) { |one, settings| one.environment, one.arguments = settings }
+      bootstrap(first)
+      force_quorum
     end
 
     def address_for(machine)

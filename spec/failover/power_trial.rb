@@ -8,14 +8,19 @@ module Failover
     include Waiting
 
     NO_UUID = '00000000-0000-0000-0000-000000000000'
-    # +apart+: the seconds between two members' cuts. +work+: a statement that is repeated beside the inserts.
-    # +spares+: no member may need a full transfer.
-    Cut = Struct.new(:apart, :work, :spares, keyword_init: true)
+    # +durable+: as with galera::durable_gcache. +apart+: the seconds between two members' cuts. +work+: a statement
+    # that is repeated beside the inserts. +spares+: no member may need a full transfer.
+    Cut = Struct.new(:durable, :apart, :work, :spares, :arguments, keyword_init: true)
     LARGE = "REPLACE INTO shop.large SELECT seq, REPEAT('y', 1000) FROM shop.seq_1_to_%d"
     CUTS = {
       'defaults-staggered' => Cut.new(apart: 0.2, spares: true),
       'defaults-at-once' => Cut.new,
-      'defaults-ddl' => Cut.new(work: 'ALTER TABLE shop.large FORCE')
+      'durable' => Cut.new(durable: true, spares: true),
+      'durable-binlog' => Cut.new(durable: true, spares: true, arguments: %w[--log-bin=binlog --sync-binlog=1
+                                                                             --log-slave-updates]),
+      'durable-large' => Cut.new(durable: true, spares: true, work: format(LARGE, 5000)),
+      'durable-beyond-ring' => Cut.new(durable: true, work: format(LARGE, 70_000)),
+      'durable-ddl' => Cut.new(durable: true, work: 'ALTER TABLE shop.large FORCE')
     }.freeze
 
     def initialize(patterns, options)
@@ -42,6 +47,7 @@ module Failover
 
     def play_case(name, cut)
       (@options[:control] ? [false, true] : [true]).flat_map do |protected|
+        @cluster.restart_with(*cut.arguments, durable: cut.durable && protected)
         label = protected ? name : "#{name}, Galera alone"
         results = Array.new(@options[:rounds]) { play(label, cut, protected) }
         puts "#{label}: #{results.sum(&:last)} full transfers in #{results.size} cuts"

@@ -3,9 +3,13 @@
 # The program of tools/test-failover.
 
 require 'optparse'
+require_relative 'cost_trial'
 require_relative 'power_trial'
 
-TRIALS = { 'power' => Failover::PowerTrial }.freeze
+TRIALS = {
+  'power' => Failover::PowerTrial,
+  'cost' => Failover::CostTrial
+}.freeze
 
 $stdout.sync = true
 options = { rounds: 1, control: true, watcher: 'build/release/bin/galera-watch' }

@@ -131,6 +131,18 @@ RSpec.describe 'galera-unit start' do
     expect(start.first.split.last).to eq('--loose-wsrep-mode=REPLICATE_ARIA,DISALLOW_LOCAL_GTID')
   end
 
+  it "preloads the library of durable_gcache beside the site's own, and tells it where the gcache is" do
+    File.write(path('bin/mariadbd'), %(echo "$LD_PRELOAD $GALERA_DURABLE_GCACHE"\n), mode: 'a')
+    library = File.join(File.dirname(UnitPrograms::BUILT), 'galera-durable-gcache.so')
+    durable = { 'GALERA_GCACHE_LIBRARY' => library }
+    own = { 'LD_PRELOAD' => 'libm.so.6' }
+    told = [start(env: own), start(env: durable),
+            start('--wsrep-provider-options=gcache.dir=/fast', env: durable.merge(own))]
+    expect(told.map { |out, _| out.lines.last.split })
+      .to eq([['libm.so.6'], [library, path('galera.cache')], ["libm.so.6:#{library}", '/fast/galera.cache']])
+    expect(told.map { |_, errors| errors }.join).not_to include('ld.so')
+  end
+
   it "has rsync ask for a password only if all peers use TLS with the module's keys" do
     File.write(path('bin/mariadbd'), %(echo "keys=$GALERA_PEERS_HAVE_KEYS path=$PATH"\n), mode: 'a')
     tls = "socket.ssl_ca=#{path('tls/ca.pem')}"
