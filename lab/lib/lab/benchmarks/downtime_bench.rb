@@ -16,7 +16,12 @@ module Lab
     METHODS = %w[mariabackup rsync].freeze
     VALUES = ProxyHost::VALUES.merge('member_parameters' => { 'sst_packages' => PACKAGES }).freeze
 
-    def initialize(megabytes: [100, 1000], megabits: 200, rounds: 3, cases: DowntimeTrial::CASES, methods: METHODS)
+    # The module's side: its archive, or nil for the one in pkg/, and further Hiera data
+    Variant = Struct.new(:release, :hiera)
+
+    def initialize(variant, megabytes: [100, 1000], megabits: 200, rounds: 3, cases: DowntimeTrial::CASES,
+                   methods: METHODS)
+      @variant = variant
       @sizes = megabytes
       @megabits = megabits
       @rounds = rounds
@@ -43,7 +48,9 @@ module Lab
 
     def form
       @clusters = Disk.with_gigabytes(60) do
-        TwoClusters.new(VALUES) { |members| members.each { |machine| SmallMemory.show(machine, 4096) } }
+        TwoClusters.new(VALUES.merge(@variant.hiera), @variant.release) do |members|
+          members.each { |machine| SmallMemory.show(machine, 4096) }
+        end
       end
       Shell.in_parallel(@clusters.hand) { |machine| machine.run('apt-get', '-qy', 'install', *PACKAGES) }
       @clusters.start_daemons

@@ -7,7 +7,11 @@ require_relative '../clients/proxied_writes'
 module Lab
   # One outage of one cluster under writes, until all members are Synced again.
   class DowntimeTrial
-    CASES = %w[power_cut site_outage writer_killed other_killed writer_frozen writer_vanishes writer_reboots].freeze
+    CASES = %w[power_cut site_outage writer_killed other_killed large_writer_killed writer_frozen other_disk_hangs
+               writer_vanishes writer_reboots].freeze
+    HUNG_SECONDS = 60
+    # 8 GB, in pieces within the default max_allowed_packet
+    BALLAST = Array.new(512) { |number| "SET @v#{number} = REPEAT(REPEAT('x', 4096), 4095);" }.join
     VANISHED_SECONDS = 15
     BOOT_GAP_SECONDS = 60
     # `ended_by`: who made the first Primary component after an outage of all members
@@ -62,10 +66,12 @@ module Lab
     end
 
     # A cut takes so long that the other members would catch up, and need no transfer, so their servers stop first.
+    # The watchers stop with them, or the writer's would have the time to sync its gcache.
     def cut_all
       others = (@machines - [writer]).map { |machine| server_pid(machine) }
+      watchers = @by_hand ? [] : @machines.map { |machine| pid_of('galera-watch', machine) }
       @writes.commit_batch
-      Process.kill(:STOP, *others)
+      Process.kill(:STOP, *others, *watchers)
       Machine.cut(@machines)
     end
 
@@ -83,6 +89,21 @@ module Lab
 
     def other_killed
       kill((@machines - [writer]).last)
+    end
+
+    # The kernel frees a process's memory before it closes its sockets. Variables of a session cost as much there as
+    # a buffer pool, and are filled much sooner.
+    def large_writer_killed
+      machine = writer
+      machine.write('/run/ballast.sql', "#{BALLAST} DO SLEEP(#{ProxiedWrites::PATIENCE});")
+      machine.run('systemd-run', '--collect', 'mariadb', '-e', 'source /run/ballast.sql')
+      wait_until('the memory to fill') { machine.run('mariadb', '-e', 'SHOW PROCESSLIST').include?('DO SLEEP') }
+      @since = Shell.now
+      kill(machine)
+    end
+
+    def other_disk_hangs
+      (@machines - [writer]).last.drive.frozen { sleep HUNG_SECONDS }
     end
 
     def writer_frozen
@@ -112,7 +133,11 @@ module Lab
     end
 
     def server_pid(machine)
-      Integer(Shell.run('pgrep', '--ns', machine.leader.to_s, '--nslist', 'pid', '--exact', 'mariadbd'))
+      pid_of('mariadbd', machine)
+    end
+
+    def pid_of(program, machine)
+      Integer(Shell.run('pgrep', '--oldest', '--ns', machine.leader.to_s, '--nslist', 'pid', '--exact', program))
     end
 
     def kill(machine)

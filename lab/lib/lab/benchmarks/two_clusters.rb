@@ -18,10 +18,10 @@ module Lab
     attr_reader :hand, :agents
 
     # `values` go to site.pp. A block gets the module's machines before they become members.
-    def initialize(values = {})
+    def initialize(values = {}, release = nil)
       cluster = Cluster.new
       names = Settings.member_names(2 * MEMBERS)
-      cluster.up(count: names.length, release: Release.find)
+      cluster.up(count: names.length, release: release || Release.find)
       FileUtils.touch(cluster.spoilt_file)
       cluster.renew(names, instead_of: cluster.members, installed: true)
       cluster.server.environment.write({ 'cluster_size' => MEMBERS }.merge(values))
