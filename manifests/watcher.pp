@@ -6,7 +6,7 @@
 # writer, and leaves the cluster's health unknown.
 #
 # The service can also answer the health checks of load balancers, as the script `clustercheck` does. The members'
-# watchers then choose one writer among them.
+# watchers then choose one writer among them, and shorten Galera's wait for a server that has crashed.
 #
 # Members and arbitrators include this class. Set the parameters in Hiera, or declare the class before them. On processors
 # for which the release has no program, nothing is installed. `tools/build-release --arm64` adds the one for arm64.

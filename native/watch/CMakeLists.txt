@@ -5,6 +5,7 @@ plan_apart(tables/table_files.cc tables/table_store.cc sql/schema_survey.cc sql/
 plan_apart(writer/stop_notice.cc sql/read_probe.cc)
 plan_apart(meters/work_meter.cc duties/availability.cc duties/conditions.cc duties/duties.cc)
 plan_apart(writer/elector.cc writer/writer_table.cc writer/election.cc writer/proxies.cc writer/writer_sessions.cc writer/writer_term.cc)
+plan_apart(failover/episode.cc failover/failover.cc failover/server_timers.cc failover/statement.cc)
 
 # MariaDB's own client library, unpacked from Debian's package (tools/fetch-libmariadb). It wants the OpenSSL that the rest
 # has, and zlib.
@@ -19,7 +20,7 @@ find_package(OpenSSL REQUIRED)
 plan_layer(watch
   SOURCES system/disk_space.cc system/galera_links.cc system/ip_address.cc system/keepalive.cc
           system/log.cc system/port_probe.cc system/server_socket.cc system/sync_probe.cc system/systemd.cc system/vital_signs.cc
-          system/transfer_port.cc
+          system/process_state.cc system/transfer_port.cc
           member/card.cc member/components.cc member/seen.cc member/server_state.cc member/status_files.cc
           meters/disk_meter.cc meters/gcache_meter.cc meters/long_work.cc meters/replication_meter.cc
           meters/isolation_meter.cc meters/lock_meter.cc meters/symptom_meter.cc
@@ -37,6 +38,7 @@ plan_layer(watch
           writer/proxies.cc writer/stop_notice.cc writer/writer_sessions.cc writer/writer_table.cc writer/writer_term.cc
           writer/wait_exemption.cc
           quarantine/disk_guard.cc quarantine/peer_disk.cc quarantine/quarantine.cc
+          failover/episode.cc failover/failover.cc failover/server_timers.cc failover/statement.cc
           runs/pacing.cc runs/puppet_agent.cc runs/run_conditions.cc
           board.cc call.cc observer.cc service.cc teller.cc watcher.cc
   DEPENDS protocol transport datadir base

@@ -17,6 +17,7 @@
 
 #include "base/descriptor.h"
 #include "watch/board.h"
+#include "watch/failover/failover.h"
 #include "watch/health/check_log.h"
 #include "watch/health/fence_witness.h"
 #include "watch/health/health_server.h"
@@ -91,6 +92,7 @@ class Service {
   Elector elector_{options_.health_port.value_or(0), options_.handover_timeout, options_.cards, options_.watcher.runs};
   DiskGuard disk_guard_{options_.health_port.value_or(0), options_.cards, options_.watcher.runs};
   Board board_;
+  std::optional<Failover> failover_;
   CheckLog checks_{options_.watcher.runs + "/health-checks.json"};   // used only by the thread of the next one
   Knocker knocker_;                                                  // likewise
   std::unique_ptr<HealthServer> health_;
@@ -102,8 +104,11 @@ Status Service::run() {
   const auto events = watch_directory(options_.cards);   // before they are read, so that none is missed
   if (!events) return events.error();
   if (auto read = board_.read(); !read) return read;
-  if (options_.health_port) elector_.start([this] { return candidate(board_.seen(kStuck)); });
-  if (options_.health_port) disk_guard_.start([this] { return candidate(board_.seen(kStuck)).seen; });
+  if (options_.health_port) {
+    elector_.start([this] { return candidate(board_.seen(kStuck)); });
+    disk_guard_.start([this] { return candidate(board_.seen(kStuck)).seen; });
+    failover_.emplace(*options_.health_port, options_.cards, [this] { return board_.seen(kStuck); });
+  }
   record_health_port(options_.cards, options_.health_port);
   open_health();
   delay_daemon(stop);
@@ -193,6 +198,7 @@ Elector::Member Service::candidate(const std::vector<std::optional<Seen>>& seen)
 }
 
 Availability Service::answer_check(const HealthServer::Request& request) {
+  if (request.path == Failover::kPath) return failover_->answer();
   const auto seen = board_.seen(kStuck);
   Elector::Member member = candidate(seen);
   std::string duties = member.seen ? duty_header(*member.seen) : "";

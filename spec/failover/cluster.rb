@@ -8,9 +8,10 @@ module Failover
   class Cluster
     include Waiting
 
-    # +options+: of the Galera library, by the number of a machine
-    Shape = Struct.new(:servers, :arbitrators, :options)
+    # +options+: of the Galera library, by the number of a machine. +far+: the number of one with long round trips
+    Shape = Struct.new(:servers, :arbitrators, :options, :far)
     THREE = Shape.new(3, 0, {}).freeze
+    FAR_SECONDS = 0.04 # each way
     RESTART_SECONDS = 5 # RestartSec of MariaDB's unit
     LIBRARY = '/usr/local/lib/galera-durable-gcache.so'
     LOGS = 'build/test-failover'
@@ -42,7 +43,9 @@ module Failover
 
     def initialize(shape)
       kinds = ([Server] * shape.servers) + ([Arbitrator] * shape.arbitrators)
-      @machines = kinds.map.with_index(1) { |kind, number| kind.new(number, Array(shape.options[number])) }
+      @machines = kinds.map.with_index(1) do |kind, number|
+        kind.new(number, Array(shape.options[number]), number == shape.far ? FAR_SECONDS : nil)
+      end
       @servers = machines.grep(Server)
       @acknowledged = []
     end
@@ -145,6 +148,11 @@ module Failover
       yield
       views = some.zip(before).flat_map { |one, size| one.log[size..].scan(/New COMPONENT: primary = (\w+)/).flatten }
       [views.count('no'), views.size]
+    end
+
+    # How often a watcher has begun to shorten timers
+    def count_acts
+      machines.sum { |one| one.log('watcher').scan("Galera's timers are shortened").size }
     end
 
     def lost_rows

@@ -4,6 +4,7 @@ require 'fileutils'
 require 'json'
 require_relative '../reports/fake_systemd'
 require_relative '../support/certificates'
+require_relative 'long_wire'
 require_relative 'waiting'
 
 module Failover
@@ -20,8 +21,8 @@ module Failover
 
     attr_reader :name, :address, :pid, :watcher_pid
 
-    # +options+: of the Galera library
-    def initialize(number, options)
+    # +options+: of the Galera library. +delay+: the seconds that its packets take
+    def initialize(number, options, delay)
       @name = "db#{number}"
       @address = "10.77.0.#{number}"
       @options = options
@@ -29,7 +30,9 @@ module Failover
       File.write(path('cards/member.json'), JSON.generate(card))
       FileUtils.touch([path('server.log'), path('watcher.log')])
       @systemd = FakeSystemd.new(path('bus'), UNIT)
-      shell("ip netns add #{name} && ip link add #{name} master members up type veth peer name eth0 netns #{name}")
+      @wire = delay && LongWire.new(name, 'eth0', seconds: delay)
+      shell("ip link add #{name} type veth peer name eth0") unless @wire
+      shell("ip netns add #{name} && ip link set eth0 netns #{name} && ip link set #{name} master members up")
       run('sh', '-c', "ip link set lo up && ip link set eth0 up && ip address add #{address}/24 dev eth0")
     end
 
@@ -97,7 +100,8 @@ module Failover
     def remove
       unwatch(:KILL)
       stop
-      shell("ip link delete #{name} && ip netns delete #{name}")
+      @wire ? @wire.remove : shell("ip link delete #{name}")
+      shell("ip netns delete #{name}")
     end
 
     private

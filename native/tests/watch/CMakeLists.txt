@@ -18,6 +18,8 @@ plan_test(watch PARTS 4
           gcache_syncer_test.cc
   DEPENDS watch test_https)
 
+plan_test(failover SOURCES failover/episode_test.cc failover/server_timers_test.cc failover/process_state_test.cc DEPENDS watch)
+
 if(PLAN_TESTS)
   plan_executable(watch-recorder SOURCES recorder_main.cc recorded_poll.cc DEPENDS watch)
 endif()

@@ -110,6 +110,7 @@ TEST(SuspectTimeout, IsReadFromTheProvidersOptions) {
   EXPECT_EQ(of("PT5S; evs.use_aggregate = true"), 5s);
   EXPECT_EQ(of("PT7.5S"), 7500ms);
   EXPECT_EQ(of("PT1M30S;"), 90s);
+  EXPECT_EQ(of("PT0.501S"), 5s) << "during a failover";
   for (const char* other : {"", "PT", "P1D", "PT5", "PT0S", "PTnanS"}) EXPECT_EQ(of(other), std::nullopt) << other;
 }
 

@@ -1,6 +1,7 @@
 #include "watch/meters/isolation_meter.h"
 
 #include <algorithm>
+#include <cmath>
 #include <cstdlib>
 #include <string_view>
 #include <utility>
@@ -29,6 +30,7 @@ std::optional<std::chrono::milliseconds> suspect_timeout(const std::string& prov
     seconds += count * (*unit == 'H' ? 3600 : *unit == 'M' ? 60 : 1);
     rest = unit + 1;
   }
+  if (std::llround(seconds * 1000) == kShortSuspectTimeout.count()) return kUsualSuspectTimeout;
   if (!(seconds >= 1 && seconds <= 86400)) return std::nullopt;
   return std::chrono::milliseconds(static_cast<std::int64_t>(seconds * 1000));
 }

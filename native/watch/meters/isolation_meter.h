@@ -19,7 +19,10 @@
 
 namespace plan::watch {
 
-// The option evs.suspect_timeout in the value of wsrep_provider_options
+inline constexpr std::chrono::milliseconds kUsualSuspectTimeout{5000};
+inline constexpr std::chrono::milliseconds kShortSuspectTimeout{501};  // for a moment of a failover
+
+// The option evs.suspect_timeout in the value of wsrep_provider_options, as it applies to a member that lives
 [[nodiscard]] std::optional<std::chrono::milliseconds> suspect_timeout(const std::string& provider_options);
 
 class IsolationMeter {
