@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <absl/cleanup/cleanup.h>
+
 #include "engine/code.h"
 #include "engine/expression.h"
 #include "engine/nodes_control.h"
@@ -35,7 +37,24 @@ std::optional<Value> Evaluation::call_defined(std::string_view name, std::span<c
   return call(function, arguments, at_);
 }
 
+// Functions are pure, so the process does not change until the outermost call returns. Until then, a function without
+// arguments is computed only once: plans call such functions in loops over their members.
 Value Evaluation::call(std::uint32_t function, std::span<const Value> arguments, Span site) {
+  if (results_ == nullptr) {
+    Results results;
+    results_ = &results;
+    const absl::Cleanup forget = [this] { results_ = nullptr; };
+    return run(function, arguments, site);
+  }
+  if (!arguments.empty()) return run(function, arguments, site);
+  if (const auto known = results_->find(function); known != results_->end()) {
+    spend(1);
+    return known->second;
+  }
+  return (*results_)[function] = run(function, arguments, site);
+}
+
+Value Evaluation::run(std::uint32_t function, std::span<const Value> arguments, Span site) {
   const FunctionCode& code = process_.code().functions[function];
   spend(1);
   if (stack_.size() >= max_depth_) {

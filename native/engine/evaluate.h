@@ -7,6 +7,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 #include "base/span.h"
@@ -98,12 +99,15 @@ class Evaluation final : public functions::Context, public Work {
   static constexpr std::uint64_t kWorkOfAStep = 64;
   static std::uint64_t work_of(std::uint64_t steps) { return steps > UINT64_MAX / kWorkOfAStep ? UINT64_MAX : steps * kWorkOfAStep; }
   [[noreturn]] void exceeded() const override;
+  values::Value run(std::uint32_t function, std::span<const values::Value> arguments, Span site);
 
   ProcessView& process_;
   std::uint64_t max_steps_;
   std::size_t max_depth_;
   Span at_;
   std::vector<Call> stack_;
+  using Results = std::unordered_map<std::uint32_t, values::Value>;   // by function
+  Results* results_ = nullptr;                                        // while a call is under way
 };
 
 // A declared type: known when compiled, or computed from variables each time it is asked.

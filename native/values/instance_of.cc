@@ -182,6 +182,21 @@ bool is_uri(const Type& type, const Value& value) {
   return types::assignable(type, parts);
 }
 
+// A plan passes the same records to typed functions again and again, so a hash remembers its type. The repeated check
+// counts as much work as the first: otherwise a firing could exceed its limit only after a restart.
+bool is_named_hash(const types::TypePtr& type, const Value& value, const Asking* asking) {
+  const HashObject& hash = value.as_hash();
+  const std::uint64_t budget = Work::left();
+  if (hash.known_type == type && (hash.check_cost > 0 || budget == UINT64_MAX)) {
+    Work::spend(hash.check_cost);
+    return true;
+  }
+  if (!is_instance(*type, value, asking)) return false;
+  hash.known_type = type;
+  hash.check_cost = budget - Work::left();   // 0 without a budget
+  return true;
+}
+
 // Data and RichData go down with the value, so only named aliases need the guard.
 bool is_aliased(const Type& alias, const Value& value, const Asking* asking) {
   for (const Asking* outer = asking; outer != nullptr && outer->value == &value; outer = outer->outer) {
@@ -189,7 +204,7 @@ bool is_aliased(const Type& alias, const Value& value, const Asking* asking) {
   }
   PLAN_ASSERT(alias.target != nullptr);
   const Asking here{&alias, &value, asking};
-  return is_instance(*alias.target, value, &here);
+  return value.is(Kind::hash) ? is_named_hash(alias.target, value, &here) : is_instance(*alias.target, value, &here);
 }
 
 bool is_of_kind(const Type& type, const Value& value, const Asking* asking) {

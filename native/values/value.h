@@ -213,6 +213,9 @@ struct HashEntry {
 struct HashObject : Object {
   std::vector<HashEntry> entries;
   std::vector<std::uint32_t> index;      // open addressing; empty while there are few entries
+  // The named type that instance_of() has last confirmed for this hash, and the units of Work that the check took
+  mutable types::TypePtr known_type;
+  mutable std::uint64_t check_cost = 0;
   [[nodiscard]] const Value* find(const Value& key) const;          // null when absent
   [[nodiscard]] const Value* find(std::string_view key) const;
   [[nodiscard]] std::size_t size() const { return entries.size(); }

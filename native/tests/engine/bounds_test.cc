@@ -61,6 +61,24 @@ TEST(Bounds, TheLoopsAloneStayWithinTheLimit) {
   EXPECT_EQ(error_of(with_array("Integer[1, 10000].each |$i| { $a[0] }")), "a value");
 }
 
+TEST(Bounds, AFunctionWithoutArgumentsIsComputedOnceInACallAndAgainAfterAChange) {
+  Actor actor(R"(plan t {
+    Integer $factor = 1
+    Array $sums = []
+    input Integer factors
+    function total() { Integer[1, 2000].reduce |$sum, $i| { $sum + $i } * $factor }
+    function repeated() { Integer[1, 2000].map |$_| { total() }.max }
+    action compute {
+      $next <- factors
+      $before = repeated()
+      $factor = $next
+      $sums = [$before, repeated()]
+    }
+  })");
+  actor.send("factors", "2");
+  EXPECT_EQ(actor.variable("sums"), "[2001000,4002000]");
+}
+
 TEST(Bounds, NestingIsLimitedWhateverIsNested) {
   EXPECT_EQ(error_of("Integer[0, 1000].reduce(Integer) |$m, $i| { Array[$m] }"), "NESTING_LIMIT");
   EXPECT_EQ(error_of("Integer[0, 1000].reduce(1) |$m, $i| { [$m] }"), "NESTING_LIMIT");

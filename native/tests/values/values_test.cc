@@ -1,6 +1,7 @@
 // Values themselves: payloads, hashes, nesting, equality. What Puppet can be asked is in tests/functions/oracle_test.cc.
 #include <gtest/gtest.h>
 
+#include "base/work.h"
 #include "values/value.h"
 
 namespace plan::values {
@@ -126,6 +127,37 @@ TEST(Text, HidesWhatIsSensitive) {
   const Value secret = Value::sensitive(Value::string("s3cret"));
   EXPECT_EQ(to_string(Value::array({secret})).find("s3cret"), std::string::npos);
   EXPECT_EQ(inspect(HashBuilder().set("k", secret).build()).find("s3cret"), std::string::npos);
+}
+
+class Budget final : public Work {
+ public:
+  using Work::Work;
+
+ private:
+  [[noreturn]] void exceeded() const override { throw EvaluationError("LIMIT_STEPS", "spent"); }
+};
+
+std::uint64_t cost_of_check(const types::Type& type, const Value& value) {
+  Budget budget(1000);
+  const Work::Counted counted(budget);
+  EXPECT_TRUE(instance_of(type, value));
+  return 1000 - budget.remaining();
+}
+
+TEST(InstanceOf, ARememberedTypeChangesNeitherResultsNorCosts) {
+  types::Aliases aliases;
+  const auto numbered = aliases.add("Numbered");
+  const auto named = aliases.add("Named");
+  numbered->target = types::struct_({{"a", types::array(types::integer())}});
+  named->target = types::struct_({{"a", types::string()}});
+  const auto record = [] { return HashBuilder().set("a", nested(1)).build(); };
+  const Value value = record();
+  EXPECT_TRUE(instance_of(*numbered, value));
+  EXPECT_FALSE(instance_of(*named, value));
+  EXPECT_FALSE(instance_of(*numbered, HashBuilder(value.as_hash()).set("a", Value::string("x")).build()));
+  const std::uint64_t first = cost_of_check(*numbered, record());
+  EXPECT_EQ(cost_of_check(*numbered, value), first);
+  EXPECT_EQ(cost_of_check(*numbered, value), first);
 }
 
 TEST(InstanceOf, EndsForAliasesThatLeadToThemselves) {
