@@ -30,7 +30,7 @@ module Failover
     end
 
     def start(cluster_address, *more)
-      more << "--wsrep-start-position=#{position}" if more.empty? && File.exist?(data('grastate.dat'))
+      more = start_position if more.empty?
       launch(environment, *command, "--wsrep-cluster-address=#{cluster_address}", *more)
     end
 
@@ -38,7 +38,7 @@ module Failover
     def position
       recovery = [*inside, *command, '--wsrep-cluster-address=gcomm://', '--wsrep-recover']
       output = IO.popen(recovery, err: %i[child out], &:read)
-      output[/Recovered position: ([-\h]+:-?\d+)/, 1] or raise "#{name} has no position: #{output}"
+      output[/Recovered position: ([-\h]+:-?\d+)/, 1] or raise "#{name} has no position: #{output.scan(/.*ERROR.*\n/).join}"
     end
 
     def connect(**options)
@@ -97,6 +97,14 @@ module Failover
     end
 
     private
+
+    # With a zero state UUID a full transfer follows. If one was interrupted, InnoDB cannot open what it has left.
+    def start_position
+      state = data('grastate.dat')
+      return [] unless File.exist?(state) && File.read(state).match?(/^uuid: .*[1-9a-f]/)
+
+      ["--wsrep-start-position=#{position}"]
+    end
 
     def socket
       "/tmp/#{name}.sock"
