@@ -94,10 +94,10 @@ RSpec.describe 'the documentation' do
       expect(row.call(readme, 'power cut of all, 100 MB').first(2)).to eq medians
     end
 
-    it 'round the time without writes after a power cut' do
+    it 'have the range of the rounds with a power cut' do
       ends = ['100 MB', '1 GB'].flat_map { |size| row.call(performance, size).first.match(/\((.*) to (.*)\)/).captures }
-      range = ends.map { |one| Float(one).round }.minmax
-      expect(sentences).to include("[#{range.join(' to ')} seconds]")
+      range = ends.map { |one| Float(one) }.minmax
+      expect(sentences).to include("[#{range.join(' to ')} s]")
     end
 
     it 'have the times of a recovery by the module and by a script' do
