@@ -27,7 +27,8 @@ RSpec.describe 'the table of checks' do
   end
 
   sections.select { |_, severity| %w[Critical Warning].include?(severity) }.each do |code, severity, alert|
-    generic = alert.to_s.start_with?('GaleraCheck')
+    generic = alert.nil? # the manual names an alert only if it is not that of the severity
+    alert ||= "GaleraCheck#{severity}"
 
     it "fires #{alert} for #{code}" do
       cluster = CheckCases.stage(@daemon, code)
