@@ -124,7 +124,9 @@ end
 
 Lab::Scenario.define 'how-to-planned-work', 'docs/planned-work.md to the letter, while the workload runs' do
   guide = Lab::Guide.new('docs/planned-work.md', domain: Lab::Settings::DOMAIN)
-  maintenance, restart, reboot_all, kernel, stop, declared = guide.headings
+  maintenance, restart, reboot_all, kernel = guide.headings
+  stop = 'Stop and start the whole cluster'
+  declared = 'Keep a cluster stopped by the manifest'
   clean_machines
   set_up
   keep_ledger(ledger: Lab::Workload.new(cluster.members)) do |workload|
