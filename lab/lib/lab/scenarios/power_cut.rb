@@ -9,7 +9,7 @@ module Lab
     MEMBER_FILES = %w[
       etc/mysql/mariadb.conf.d/*galera* etc/systemd/system/mariadb.service.d/* etc/systemd/system/**/galera-watch*
       usr/local/lib/galera/* usr/local/sbin/galera-watch var/lib/galera-member/**/* var/lib/galera-watch/*
-      var/cache/puppet/state/galera/* var/lib/mysql/galera-*
+      {var/cache/puppet,opt/puppetlabs/puppet/cache}/state/galera/* var/lib/mysql/galera-*
     ].freeze
     SERVER_FILES = %w[
       etc/plan-orchestrator/**/* etc/systemd/system/**/plan-orchestrator* usr/bin/{plan-orchestrator,planctl}
