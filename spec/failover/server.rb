@@ -38,7 +38,7 @@ module Failover
     def position
       recovery = [*inside, *command, '--wsrep-cluster-address=gcomm://', '--wsrep-recover']
       output = IO.popen(recovery, err: %i[child out], &:read)
-      output[/Recovered position: ([-\h]+:-?\d+)/, 1] or raise "#{name} has no position: #{output.scan(/.*ERROR.*\n/).join}"
+      output[/Recovered position: ([-\h]+:-?\d+)/, 1] or raise "#{name} has no position: #{output[/.*ERROR.*/]}"
     end
 
     def connect(**options)
