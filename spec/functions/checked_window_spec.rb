@@ -42,6 +42,14 @@ RSpec.describe 'galera::checked_window' do
     end
   end
 
+  it 'names the package for a zone that Debian 13 lists without having its file' do
+    Dir.mktmpdir do |zones|
+      Dir.mkdir("#{zones}/Europe")
+      expect { PuppetX::Galera::TimeWindow.normalize({ 'hours' => '01:00-04:00', 'time_zone' => 'US/Eastern' }, zones) }
+        .to raise_error(ArgumentError, /the package tzdata-legacy/)
+    end
+  end
+
   it 'leaves the time zone to the orchestrator if the compiler has no tzdata' do
     window = { 'hours' => '01:00-04:00', 'time_zone' => 'Europe/Berln' }
     Dir.mktmpdir { |empty| expect(PuppetX::Galera::TimeWindow.normalize(window, empty)).to eq(window) }

@@ -67,7 +67,9 @@ module PuppetX
           return name if name.nil? || name == 'UTC' || (name.is_a?(String) && zone?(name, zones))
 
           raise ArgumentError, "has the unknown time zone #{name.inspect}: use a name that " \
-                               "'timedatectl list-timezones' shows, such as 'Europe/Berlin' or 'UTC'"
+                               "'timedatectl list-timezones' shows, such as 'Europe/Berlin' or 'UTC'. On Debian 13, " \
+                               "old names such as 'US/Eastern' and 'CET' need the package tzdata-legacy on the " \
+                               "Puppet Server's and the orchestrator's host"
         end
 
         # A compiler without tzdata cannot tell. The status then reports a zone that the orchestrator does not have.
