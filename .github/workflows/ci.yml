@@ -1,5 +1,6 @@
 ---
 # Tests every change, and publishes a release for a tag source-VERSION. The tag vVERSION belongs to the compiled release.
+# Started by hand, it runs the release tier instead, and publishes nothing.
 name: CI
 
 on:
@@ -7,6 +8,7 @@ on:
   push:
     branches: [main]
     tags: ['source-*']
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -22,8 +24,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The shards of the release tier run only for a tag.
-        shard: ${{ fromJSON(github.ref_type == 'tag' && '[0, 1, 2, 3, 4, 5, 6]' || '[0]') }}
+        # 0 is .ci/run; the others are the shards of the release tier.
+        shard: ${{ fromJSON(github.event_name == 'workflow_dispatch' && '[1, 2, 3, 4, 5, 6]' || '[0]') }}
     container:
       image: debian:12
       # The lab boots systemd containers on loop devices, and its overlays need an ordinary file system below them.
@@ -35,36 +37,37 @@ jobs:
           chmod 1777 /var/tmp
           apt-get -qq update && apt-get -qq install --no-install-recommends bzip2 ca-certificates curl git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the tests take earlier releases from the history
           persist-credentials: false
       - if: matrix.shard != 0
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: |
             ~/.cache/ccache
             ~/.cache/galera-lint-cpp
-          key: compiled-${{ strategy.job-index }}-${{ hashFiles('native/**', 'cmake/**') }}
-          restore-keys: compiled-${{ strategy.job-index }}-
+          key: compiled-${{ matrix.shard }}-${{ hashFiles('native/**', 'cmake/**') }}
+          restore-keys: compiled-${{ matrix.shard }}-
       - if: matrix.shard == 0
         run: .ci/run
       - if: matrix.shard != 0
         run: ./run-tests release --shard ${{ matrix.shard }}/6
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
-          name: test-logs-${{ strategy.job-index }}
+          name: test-logs-${{ matrix.shard }}
           path: build/test-results
 
+  # The lab's scenarios from-git and from-archive run this job's tools (lab/lib/lab/site/module_repository.rb).
   release:
-    if: github.ref_type == 'tag'
+    if: github.event_name == 'push' && github.ref_type == 'tag'
     needs: test
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     container: debian:12
     concurrency: release
     permissions:
@@ -72,25 +75,17 @@ jobs:
     steps:
       - name: Install Git
         run: |
-          apt-get -qq update && apt-get -qq install --no-install-recommends ca-certificates gh git jq
+          apt-get -qq update && apt-get -qq install --no-install-recommends ca-certificates gh git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           git config --global user.name 'github-actions[bot]'
           git config --global user.email 'github-actions[bot]@users.noreply.github.com'
-      - uses: actions/checkout@v4
-      - name: Compare the tag with metadata.json
-        run: |
-          version=$(jq --raw-output .version metadata.json)
-          if [[ $GITHUB_REF_NAME != "source-$version" ]]; then
-            echo "metadata.json has version $version, so the tag must be source-$version" >&2
-            exit 1
-          fi
-      - name: Build the archive
-        run: |
-          tools/install-dependencies --build
-          tools/build-release
-      - name: Push the release branch
-        run: tools/release-branch --push origin pkg/*.tar.gz
-      - name: Publish the archive, its checksum and its bill of materials
+      - uses: actions/checkout@v7
+      - run: tools/install-dependencies
+      - run: tools/verify-tag "$GITHUB_REF_NAME"
+      - run: tools/build-release --arm64
+      - run: tools/release-notes "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" >build/notes.md
+      - run: tools/release-branch --push origin pkg/*.tar.gz
+      - name: Publish the archives, their checksums and the bill of materials
         env:
           GH_TOKEN: ${{ github.token }}
-        run: gh release create "v${GITHUB_REF_NAME#source-}" --verify-tag --notes "Built from $GITHUB_SHA." pkg/*
+        run: gh release create "v${GITHUB_REF_NAME#source-}" --verify-tag --notes-file build/notes.md pkg/*
