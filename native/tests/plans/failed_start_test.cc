@@ -111,7 +111,7 @@ TEST_F(FailedRestart, WhoeverIsLeftBehindIsToldHowToGoOn) {
     }
     apply("db1");
     EXPECT_THAT(waits_of("db1"), HasSubstr("if db2 never comes back, 'puppet galera exclude c db2'")) << time;
-    EXPECT_THAT(waits_for(), HasSubstr("cluster 'c' may still run there, and db1 has lost it")) << time;
+    EXPECT_THAT(waits_for(), HasSubstr("cluster 'c' may still run there, without db1")) << time;
   }
 }
 

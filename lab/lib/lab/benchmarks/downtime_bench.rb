@@ -19,6 +19,7 @@ module Lab
     # The module's side: its archive, or nil for the one in pkg/, and further Hiera data
     Variant = Struct.new(:release, :hiera)
 
+    # `methods` are those of Galera alone, which is left out if there are none.
     def initialize(variant, megabytes: [100, 1000], megabits: 200, rounds: 3, cases: DowntimeTrial::CASES,
                    methods: METHODS)
       @variant = variant
@@ -84,7 +85,7 @@ module Lab
 
     # Only an outage of all members needs full transfers, so only there does the method matter.
     def compare(megabytes, name)
-      methods = %w[power_cut site_outage].include?(name) ? @methods : %w[rsync]
+      methods = %w[power_cut site_outage].include?(name) ? @methods : @methods.last(1)
       rounds = Array.new(@rounds) do
         { 'module' => with_module(name) }.merge(methods.to_h { |sst| ["by hand, #{sst}", by_hand(name, sst)] })
       end
