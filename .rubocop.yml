@@ -1,4 +1,6 @@
 ---
+inherit_from: .rubocop_exempt.yml
+
 AllCops:
   TargetRubyVersion: 2.7
   NewCops: enable

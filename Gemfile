@@ -1,15 +1,34 @@
 # frozen_string_literal: true
 
-# For the specs. The module itself needs no gem, and tools/test-on runs the specs with other versions of Puppet.
+# For the tests, the linters, the lab and the benchmarks. The module itself needs no gem, and runs in the Ruby of the
+# agent; tools/test-on runs its specs with those versions of Puppet and Ruby.
 source 'https://rubygems.org'
 
-gem 'minitest', '~> 5.17'
-gem 'multi_json', '~> 1.15.0' # 1.19 fails when Puppet 7 renders a catalog
-gem 'openapi_first', '~> 1.4.3' # the last for Ruby 3.1
-gem 'puppet', '~> 7.23'
-gem 'rake', '~> 13.0'
-gem 'rspec', '~> 3.12'
-gem 'rspec-puppet', '~> 4.0'
-gem 'rspec-puppet-facts', '~> 5.4'
-gem 'selenium-webdriver', '~> 4.4.0'
-gem 'webrick', '~> 1.8'
+ruby '~> 4.0'
+
+gem 'benchmark', '~> 0.5'
+gem 'fiddle', '~> 1.1'
+gem 'mysql2', '~> 0.5'
+
+group :test do
+  gem 'activerecord', '~> 8.1'
+  gem 'minitest', '~> 6.1'
+  gem 'openapi_first', '~> 4.2'
+  gem 'openvox', '~> 9.6'
+  gem 'rake', '~> 13.4'
+  gem 'rexml', '~> 3.4'
+  gem 'rspec', '~> 3.13'
+  gem 'rspec-puppet', '~> 6.0'
+  gem 'rspec-puppet-facts', '~> 6.3'
+  gem 'selenium-webdriver', '~> 4.55'
+  gem 'syslog', '~> 0.4'
+  gem 'webrick', '~> 1.9'
+end
+
+group :lint do
+  gem 'metadata-json-lint', '~> 5.1'
+  gem 'openvox-strings', '~> 7.2'
+  gem 'puppet-lint', '~> 5.1'
+  gem 'rubocop', '~> 1.93'
+  gem 'steep', '~> 2.1'
+end

@@ -2,32 +2,29 @@
 
 # The checks of the Ruby and Puppet parts. `rake` runs all of them.
 
-# The linters and Puppet Strings are Debian's, and not in the bundle.
-def tool(command)
-  defined?(Bundler) ? Bundler.with_unbundled_env { sh command } : sh(command)
-end
+require 'bundler/setup'
 
 desc 'Specs'
 task(:spec) do
-  sh 'tools/fetch-language-client'
+  sh 'tools/fetch-node-packages'
   sh({ 'LC_ALL' => 'C.UTF-8' }, 'rspec')
 end
 
 desc 'Style of Ruby'
-task(:rubocop) { tool 'rubocop' }
+task(:rubocop) { sh 'rubocop' }
 
 desc 'Style and syntax of manifests and templates'
 task(:manifests) do
-  tool 'puppet-lint manifests types'
-  tool 'puppet parser validate manifests types'
-  FileList['templates/*.epp'].each { |template| tool "puppet epp validate #{template}" }
+  sh 'puppet-lint manifests types'
+  sh 'puppet parser validate manifests types'
+  FileList['templates/*.epp'].each { |template| sh "puppet epp validate #{template}" }
 end
 
 desc 'Metadata of the module'
-task(:metadata) { tool 'metadata-json-lint metadata.json' }
+task(:metadata) { sh 'metadata-json-lint metadata.json' }
 
 desc 'Write REFERENCE.md'
-task(:reference) { tool 'puppet strings generate --format markdown --out REFERENCE.md' }
+task(:reference) { sh 'puppet strings generate --format markdown --out REFERENCE.md' }
 
 desc 'Write docs/commands.md and files/completion.bash'
 task(:commands) do

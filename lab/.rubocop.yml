@@ -1,4 +1,6 @@
-# For the lab alone: it runs on the host, never inside Puppet.
+# For the lab and the benchmarks. Some of their programs run in the lab's machines, with the Ruby of Debian 11 and later.
+inherit_from: ../.rubocop_exempt.yml
+
 AllCops:
   TargetRubyVersion: 2.7
   NewCops: enable

@@ -4,7 +4,6 @@
 require 'fileutils'
 require 'tmpdir'
 
-gem 'puppet', ENV['PUPPET_GEM_VERSION'] if ENV['PUPPET_GEM_VERSION']
 MODULE_ROOT = File.expand_path('..', __dir__)
 $LOAD_PATH.unshift(File.join(MODULE_ROOT, 'lib'))
 

@@ -27,7 +27,7 @@ jobs:
         # 0 is .ci/run; the others are the shards of the release tier.
         shard: ${{ fromJSON(github.event_name == 'workflow_dispatch' && '[1, 2, 3, 4, 5, 6]' || '[0]') }}
     container:
-      image: debian:12
+      image: ruby:4.0-slim-bookworm
       # The lab boots systemd containers on loop devices, and its overlays need an ordinary file system below them.
       options: --privileged --init --cgroupns=host
       volumes: ['/dev:/dev', '/mnt:/var/tmp']
@@ -41,6 +41,9 @@ jobs:
         with:
           fetch-depth: 0 # the tests take earlier releases from the history
           persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - if: matrix.shard != 0
         uses: mamba-org/setup-micromamba@v3
         with:
@@ -68,7 +71,7 @@ jobs:
     needs: test
     runs-on: ubuntu-24.04
     timeout-minutes: 120
-    container: debian:12
+    container: ruby:4.0-slim-bookworm
     concurrency: release
     permissions:
       contents: write

@@ -50,8 +50,7 @@ RSpec.describe "a plan of a user's own module" do
     File.write(path('site.pp'), manifest)
     names = %w[vardir confdir codedir rundir logdir reportdir publicdir]
     settings = names.flat_map { |name| ["--#{name}", path(name)] }
-    script = "gem 'puppet', ENV['PUPPET_GEM_VERSION'] if ENV['PUPPET_GEM_VERSION'];" \
-             "require 'puppet/util/command_line'; Puppet::Util::CommandLine.new('puppet', ARGV).execute"
+    script = "require 'puppet/util/command_line'; Puppet::Util::CommandLine.new('puppet', ARGV).execute"
     output, status = Open3.capture2e(environment, RbConfig.ruby, '-e', script, 'apply', '--color=false',
                                      '--detailed-exitcodes', '--modulepath', path('modules'), *settings, *options,
                                      path('site.pp'))

@@ -85,7 +85,7 @@ RSpec.describe 'docs/orchestrator.openapi.yaml' do
     response = Rack::Response.new([answer.body], answer.code.to_i, answer.each_header.to_h)
     checked = api.validate_response(request, response)
     expect(checked.error).to be_nil, -> { checked.error.exception_message + answer.body }
-    @asked[checked.operation.operation_id] << answer.code
+    @asked[api.validate_request(request).operation_id] << answer.code
   end
 
   # The answer that stays. The daemon looks again shortly after a change.
@@ -219,8 +219,8 @@ RSpec.describe 'docs/orchestrator.openapi.yaml' do
     ask('GET', '/status/v1/services/plan-orchestrator?service_status_version=2', 400)
     ask('GET', '/status/v1/services/other', 404)
 
-    promised = api.paths.values.flat_map(&:values).grep(Hash)
-                  .to_h { |one| [one['operationId'], one['responses'].keys.sort] }
+    promised = api['paths'].values.flat_map(&:values).grep(Hash)
+                           .to_h { |one| [one['operationId'], one['responses'].keys.sort] }
     asked = @asked.to_h { |operation, codes| [operation, (codes + unprovoked.fetch(operation, [])).uniq.sort] }
     expect(asked).to eq(promised)
   end
@@ -237,7 +237,7 @@ RSpec.describe 'docs/orchestrator.openapi.yaml' do
   end
 
   it 'names the methods of each path' do
-    api.paths.each do |path, item|
+    api['paths'].each do |path, item|
       allowed = %w[get post].select { |method| item.key?(method) }.map(&:upcase)
       answer = @daemon.call('PUT', path.gsub(/\{[^}]+\}/, '1'), @daemon.own, '')
       expect([path, answer.code, answer['allow']]).to eq([path, '405', allowed.join(', ')])

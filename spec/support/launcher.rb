@@ -8,7 +8,6 @@ require_relative 'native_library'
 # the time that each takes.
 class Launcher
   SCRIPT = <<~'RUBY'
-    gem 'puppet', ENV['PUPPET_GEM_VERSION'] if ENV['PUPPET_GEM_VERSION']
     require 'json'
     require 'puppet'
     require 'puppet/configurer'

@@ -17,7 +17,6 @@ class Node
   # A file, since a daemon starts itself anew by its name.
   COMMAND = <<~RUBY
     #!#{RbConfig.ruby}
-    gem 'puppet', ENV['PUPPET_GEM_VERSION'] if ENV['PUPPET_GEM_VERSION']
     $LOAD_PATH.unshift(ENV.fetch('NODE_LIB'))
     require 'puppet/util/command_line'
     Puppet::Util::CommandLine.new('puppet', ARGV).execute

@@ -2,7 +2,6 @@
 
 # For the specs that apply real catalogs: everything of Puppet is real, only the native engine is a FakeSession.
 
-gem 'puppet', ENV['PUPPET_GEM_VERSION'] if ENV['PUPPET_GEM_VERSION']
 $LOAD_PATH.unshift(File.expand_path('../../lib', __dir__))
 
 require 'puppet'

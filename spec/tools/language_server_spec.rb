@@ -5,15 +5,15 @@ require 'json'
 require 'open3'
 require 'tmpdir'
 
-# `planctl language-server`, driven by the client side that editors use (tools/fetch-language-client).
+# `planctl language-server`, driven by the client side that editors use (tools/fetch-node-packages).
 RSpec.describe 'planctl language-server' do
   root = File.expand_path('../..', __dir__)
   planctl = File.join(ENV.fetch('PLAN_PROGRAMS', "#{root}/build/release/bin"), 'planctl')
-  packages = "#{root}/build/deps/language-client/node_modules"
+  packages = "#{root}/build/deps/node/node_modules"
 
   before do
     skip 'planctl is not built: tools/build-release' unless File.executable?(planctl)
-    skip 'the client is not there: tools/fetch-language-client' unless File.directory?(packages)
+    skip 'the client is not there: tools/fetch-node-packages' unless File.directory?(packages)
     files.each do |path, text|
       FileUtils.mkdir_p(File.dirname("#{modules}/#{path}"))
       File.write("#{modules}/#{path}", text)
@@ -43,7 +43,7 @@ RSpec.describe 'planctl language-server' do
   define_method(:drive) do |*steps|
     all = [['request', 'initialize', { processId: nil, rootUri: nil, capabilities: {} }], ['notify', 'initialized', {}],
            *steps, %w[request shutdown], %w[notify exit]]
-    said, status = Open3.capture2({ 'NODE_PATH' => packages }, 'node', "#{root}/spec/support/language_client/client.js",
+    said, status = Open3.capture2({ 'NODE_PATH' => packages }, 'node', "#{root}/spec/support/language_client.js",
                                   planctl, 'language-server', stdin_data: JSON.generate(all))
     expect(status).to be_success
     answer = JSON.parse(said)

@@ -66,7 +66,7 @@ module Lab
       name = argv.shift
       return help(argv.first) if name.nil? || %w[help --help -h].include?(name)
       raise UsageError, "there is no command '#{name}'" unless COMMANDS.key?(name)
-      return help(name) if (argv.take_while { |word| word != '--' } & %w[--help -h]).any?
+      return help(name) if argv.take_while { |word| word != '--' }.intersect?(%w[--help -h])
       raise Error, 'the lab makes network namespaces and mounts: it must be run as root' unless Process.uid.zero?
 
       send("command_#{name}", argv)

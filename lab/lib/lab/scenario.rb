@@ -207,9 +207,9 @@ module Lab
     end
 
     # With a block: called with each line of output as it comes, while the agent runs.
-    def run_agent(machine, *arguments, &on_line)
+    def run_agent(machine, *, &)
       note "puppet agent -t on #{machine.name}"
-      keep([AgentRun.new(machine, *lock_arguments, *arguments).call(&on_line)]).tap { expect_told }.first
+      keep([AgentRun.new(machine, *lock_arguments, *).call(&)]).tap { expect_told }.first
     end
 
     def lock_arguments

@@ -14,7 +14,7 @@ module Lab
     module_function
 
     def main(argv)
-      return help if (argv & %w[-h --help help]).any?
+      return help if argv.intersect?(%w[-h --help help])
       return list if argv == ['--list']
 
       names = take_options(argv)

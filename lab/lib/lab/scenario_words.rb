@@ -25,15 +25,15 @@ module Lab
 
     # A whole cluster, and rows that are written into it while the block goes on. In the end each that was acknowledged
     # is on every member, and the cluster is the one it was.
-    def with_ledger(&block)
+    def with_ledger(&)
       formed_cluster
-      keep_ledger(&block)
+      keep_ledger(&)
     end
 
     # The same as in production: an application's transactions, and watchers that start agent runs.
-    def with_workload(&block)
+    def with_workload(&)
       formed_cluster(WATCHED)
-      keep_ledger(ledger: Workload.new(cluster.members), &block)
+      keep_ledger(ledger: Workload.new(cluster.members), &)
     end
 
     # The same with the cluster that is there. Returns the ledger.

@@ -70,7 +70,7 @@ module Lab
       end
     end
 
-    def with_proxies(&block)
+    def with_proxies(&)
       cluster = Cluster.new
       cluster.server.apply_own_catalog
       ProxyHost.provide(cluster) do |(proxy, other)|
@@ -79,7 +79,7 @@ module Lab
 
         @proxy = proxy
         @hand_proxy = HandProxy.new(other.machine, @clusters.hand, other.machine.dir)
-        @hand_proxy.keep(&block)
+        @hand_proxy.keep(&)
       end
     end
 

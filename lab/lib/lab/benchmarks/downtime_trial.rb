@@ -149,8 +149,8 @@ module Lab
       machine.wait_until_usable
     end
 
-    def wait_until(what, &condition)
-      Shell.wait_until(what, seconds: ProxiedWrites::PATIENCE, every: 1, &condition)
+    def wait_until(what, &)
+      Shell.wait_until(what, seconds: ProxiedWrites::PATIENCE, every: 1, &)
     end
 
     def logged(text)

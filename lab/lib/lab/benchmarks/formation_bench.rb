@@ -9,7 +9,7 @@ module Lab
 
     GOAL = 1.1
     # Lines of an agent's output that mark a step of its run.
-    STEPS = /Info: (Using environment|Caching catalog|Applying configuration)|Notice: (?!.*defined content as)/.freeze
+    STEPS = /Info: (Using environment|Caching catalog|Applying configuration)|Notice: (?!.*defined content as)/
 
     def initialize(members:, rounds:)
       @members = members

@@ -8,7 +8,7 @@ module Lab
   # that it is an outage of all, who the members are, and that they are on again. What a recovery by agent runs is
   # measured against.
   class HandRecovery
-    POSITION = /--wsrep_start_position=\S+:(-?\d+)/.freeze
+    POSITION = /--wsrep_start_position=\S+:(-?\d+)/
     GRASTATE = '/var/lib/mysql/grastate.dat'
 
     # What took how long.

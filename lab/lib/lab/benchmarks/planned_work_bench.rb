@@ -93,7 +93,7 @@ module Lab
     def by_reboot
       before = boot_ids
       Firmware.on(cluster.members) { planned('restart', '--reboot', '--yes') }
-      expect (boot_ids & before).empty?, 'not all machines have rebooted'
+      expect !boot_ids.intersect?(before), 'not all machines have rebooted'
     end
 
     def by_upgrade

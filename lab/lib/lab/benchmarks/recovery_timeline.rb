@@ -15,9 +15,9 @@ module Lab
     }.freeze
     # The unit of a run that a watcher started.
     WATCHED_RUN = 'galera-agent-run'
-    RUN_BEGUN = /: Started #{WATCHED_RUN}/.freeze
-    RUN_APPLIED = /: Applied catalog in (?<seconds>[\d.]+) seconds/.freeze
-    RUN_ENDED = /: #{WATCHED_RUN}\.service: (?:Deactivated|Main process exited)/.freeze
+    RUN_BEGUN = /: Started #{WATCHED_RUN}/
+    RUN_APPLIED = /: Applied catalog in (?<seconds>[\d.]+) seconds/
+    RUN_ENDED = /: #{WATCHED_RUN}\.service: (?:Deactivated|Main process exited)/
 
     def initialize(machines)
       @machines = machines
@@ -26,7 +26,7 @@ module Lab
 
     # When the last of them was Synced.
     def synced_after
-      database_lanes.map { |lane| lane.spans.reverse.find { |span| span.kind == 'synced' }.from }.max
+      database_lanes.map { |lane| lane.spans.rfind { |span| span.kind == 'synced' }.from }.max
     end
 
     # Whose mariadbd ran, and was in no Primary component, when this began.

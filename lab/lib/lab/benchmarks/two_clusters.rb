@@ -13,7 +13,7 @@ module Lab
     ROWS = 10
     START_SECONDS = 30
     RUN_SECONDS = 300
-    DAEMON_HAS_RUN = /Applied catalog|already in progress/.freeze
+    DAEMON_HAS_RUN = /Applied catalog|already in progress/
 
     attr_reader :hand, :agents
 

@@ -24,9 +24,9 @@ module Lab
       exclude: /'puppet galera exclude[^']*'/,
       bootstrap: /'puppet galera bootstrap[^']*'/
     }.freeze
-    MEMBER = /\b(db\d+)\.#{Regexp.escape(Settings::DOMAIN)}/.freeze
+    MEMBER = /\b(db\d+)\.#{Regexp.escape(Settings::DOMAIN)}/
     # A server that the cluster knows only by its name in Galera.
-    GALERA_NAME = /MEMBER is its UUID in Galera: ([\h-]+)/.freeze
+    GALERA_NAME = /MEMBER is its UUID in Galera: ([\h-]+)/
 
     module_function
 

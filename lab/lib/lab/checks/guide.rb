@@ -8,7 +8,7 @@ module Lab
     Step = Struct.new(:kind, :text, :file, keyword_init: true)
     Command = Struct.new(:where, :line, keyword_init: true)
 
-    BLOCK = /^(?:`(?<file>[^`\n]+)`:\n\n)?```(?<kind>console|puppet|plan)\n(?<text>.*?)^```$/m.freeze
+    BLOCK = /^(?:`(?<file>[^`\n]+)`:\n\n)?```(?<kind>console|puppet|plan)\n(?<text>.*?)^```$/m
 
     # `domain`: what the page's example.com is.
     def initialize(file, domain:)

@@ -13,7 +13,7 @@ module Lab
             "UNION SELECT user FROM mysql.global_priv WHERE user LIKE 'app%' ORDER BY 1"
 
     # Restores a position on a member as a restore of the cluster does, and prints what Oracle.contents needs.
-    RESTORE = <<~RUBY
+    RESTORE = <<~RUBY.freeze
       require 'puppet'
       %w[preparation repository config target].each { |file| require "puppet_x/galera/backup/\#{file}" }
       backup = PuppetX::Galera::Backup

@@ -4,7 +4,7 @@ module Lab
   # The members that Galera has found inconsistent since a moment. The module rebuilds such a member, so in the end
   # only the logs show it.
   class Votes
-    LOST = /^(\d+)-(\d+)-(\d+) +(\d+):(\d+):(\d+) .*WSREP: .*(?:Inconsistency detected|inconsistent with group)/.freeze
+    LOST = /^(\d+)-(\d+)-(\d+) +(\d+):(\d+):(\d+) .*WSREP: .*(?:Inconsistency detected|inconsistent with group)/
 
     def initialize(since: Time.now)
       @since = since

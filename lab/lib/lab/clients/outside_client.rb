@@ -42,18 +42,18 @@ module Lab
     end
 
     # Overloads the servers at these addresses until the block ends.
-    def self.peak(addresses, **settings, &block)
+    def self.peak(addresses, **settings, &)
       Tempfile.create('peak') do |log|
-        run('client', log.path, peak: addresses, **settings, &block)
+        run('client', log.path, peak: addresses, **settings, &)
         queued = log.each_line.any? { |line| JSON.parse(line).fetch('queued', 0) > QUEUED_SECONDS }
         raise Error, 'the peak of load made no statement wait for a thread' unless queued
       end
     end
 
-    def self.run(host, log, **settings, &block)
+    def self.run(host, log, **settings, &)
       IO.popen(['nsenter', "--net=#{Network.namespace_path(host)}", RbConfig.ruby,
                 File.join(Settings.project_dir, 'lab/server/outside_client.rb'), JSON.generate(settings)],
-               'w', out: [log, 'a'], &block)
+               'w', out: [log, 'a'], &)
       raise Error, "the outside client failed: see #{log}" unless Process.last_status.success?
     end
 

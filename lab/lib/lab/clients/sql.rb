@@ -7,7 +7,7 @@ module Lab
   # statement would take more time of the host than the statement.
   class Sql
     # Of the sockets on which somebody listens: where the server has its own is up to the system and to its settings.
-    SOCKET = %r{ 00010000 .* (/\S*(?:mysql|mariadb)\S*\.sock)$}.freeze
+    SOCKET = %r{ 00010000 .* (/\S*(?:mysql|mariadb)\S*\.sock)$}
     SECONDS = 5
     # What root has in scenarios in which it needs a password.
     ROOT_PASSWORD = 'Passw#ord'

@@ -13,7 +13,7 @@ module Lab
     ALTER_SECONDS = 120
     TABLES = (%w[transactions accounts items archive] + WorkloadOrders::TABLES).map { |name| "app.#{name}" }.freeze
     # The constraint of `archive` is slow to check, so a copy of this small table takes seconds.
-    SCHEMA = <<~SQL
+    SCHEMA = <<~SQL.freeze
       CREATE OR REPLACE DATABASE app; USE app;
       CREATE TABLE transactions (id BIGINT PRIMARY KEY);
       CREATE TABLE accounts (id INT PRIMARY KEY, balance BIGINT NOT NULL);

@@ -11,7 +11,7 @@ module Lab
     # About half a megabyte.
     BATCH_ROWS = 2000
     # Seconds between transactions, and within one before its end.
-    PAUSE = (0.02..0.2).freeze
+    PAUSE = (0.02..0.2)
     # Shares of all transactions.
     INSERTS = 0.02
     DELETES = 0.03

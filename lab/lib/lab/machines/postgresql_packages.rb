@@ -9,7 +9,7 @@ module Lab
     PLATFORM = Platform.named('debian12')
     REPOSITORY = '/srv/postgresql'
     SOURCES = '/etc/apt/sources.list'
-    USUAL_SOURCES = "#{SOURCES}.usual"
+    USUAL_SOURCES = "#{SOURCES}.usual".freeze
 
     module_function
 

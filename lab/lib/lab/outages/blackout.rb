@@ -12,7 +12,7 @@ module Lab
     ROWS = 40
     RECOVERY_SECONDS = 180
     # The history leaves out the first state if the member uses its grant at once.
-    GRANT = /\AA member (may bootstrap|is bootstrapping) the cluster/.freeze
+    GRANT = /\AA member (may bootstrap|is bootstrapping) the cluster/
 
     def initialize(members, server)
       @members = members

@@ -3,7 +3,7 @@
 module Lab
   # Covers the repository on some machines while a block runs. A unit does that, so it lasts through a reboot.
   module BrokenShare
-    UNIT = <<~TEXT
+    UNIT = <<~TEXT.freeze
       [Unit]
       Before=mariadb.service
       [Service]
@@ -17,15 +17,15 @@ module Lab
 
     module_function
 
-    def unmounted(machines, &block)
-      cover(machines, "mount -t tmpfs -o ro none #{Settings::REPOSITORY}", &block)
+    def unmounted(machines, &)
+      cover(machines, "mount -t tmpfs -o ro none #{Settings::REPOSITORY}", &)
     end
 
     # A fake of a share whose server is gone: nobody answers this file system's requests.
-    def hanging(machines, &block)
+    def hanging(machines, &)
       cover(machines, 'test -e /dev/fuse || mknod /dev/fuse c 10 229; exec 3<>/dev/fuse; mount -i -t fuse -o ' \
                       "fd=3,rootmode=40000,user_id=0,group_id=0,allow_other none #{Settings::REPOSITORY}; sleep inf &",
-            &block)
+            &)
     end
 
     def cover(machines, mount)

@@ -7,8 +7,8 @@ module Lab
   module Inconsistency
     TABLE = 'app.disputed'
     IDS = (1..100).to_a.freeze
-    CREATE = "USE app; CREATE OR REPLACE TABLE #{TABLE} (id INT PRIMARY KEY, paid BOOL)"
-    INSERT = "INSERT INTO #{TABLE} SELECT seq, 0 FROM seq_1_to_#{IDS.last}"
+    CREATE = "USE app; CREATE OR REPLACE TABLE #{TABLE} (id INT PRIMARY KEY, paid BOOL)".freeze
+    INSERT = "INSERT INTO #{TABLE} SELECT seq, 0 FROM seq_1_to_#{IDS.last}".freeze
 
     module_function
 

@@ -6,7 +6,7 @@ module Lab
   # A failure of the module's own parts on these members, whose database servers keep serving.
   class ModuleFault
     RESTART = 'systemctl reset-failed galera-watch; systemctl restart galera-watch'
-    ROOT_PASSWORD = "ALTER USER root@localhost IDENTIFIED BY '#{Sql::ROOT_PASSWORD}'"
+    ROOT_PASSWORD = "ALTER USER root@localhost IDENTIFIED BY '#{Sql::ROOT_PASSWORD}'".freeze
     ROOT_BY_SOCKET = "ALTER USER root@localhost IDENTIFIED VIA mysql_native_password USING 'invalid' OR unix_socket"
     # What causes it, and what ends it: SQL and a command each
     KINDS = {

@@ -37,7 +37,7 @@ module Lab
     # Three times as long as watchers need to stop a cluster that they have given up.
     LONG_PARTITION = 75.0
     # Transactions that are acknowledged between two who go one after the other.
-    ROWS = (1..15).freeze
+    ROWS = (1..15)
 
     Departure = Struct.new(:name, :way)
 
@@ -61,8 +61,8 @@ module Lab
       @variant = random.rand(2)
     end
 
-    def course(*arguments)
-      OutageCourse.new(self, *arguments)
+    def course(*)
+      OutageCourse.new(self, *)
     end
 
     # The address of a writer that the outage has overloaded

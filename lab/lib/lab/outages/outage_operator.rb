@@ -49,8 +49,8 @@ module Lab
       [status.out.lines.first, *Advice.paragraphs(status.out), status.err].join(' ').split.join(' ')
     end
 
-    def galera(action, *arguments)
-      execute(@server, *@server.puppet, 'galera', action, Settings::CLUSTER, *arguments)
+    def galera(action, *)
+      execute(@server, *@server.puppet, 'galera', action, Settings::CLUSTER, *)
     end
 
     private

@@ -65,10 +65,10 @@ module Lab
       { complaints: { lab: ["it could not be judged: #{e.message.lines.first(3).join(' ').split.join(' ')}"] } }
     end
 
-    def record(outage, &block)
+    def record(outage, &)
       return yield if outage.is_a?(Pair)
 
-      @recorder.record({ seed: @seed, outage: outage.number, setup: @setup.to_s, cluster: @clusters }, &block)
+      @recorder.record({ seed: @seed, outage: outage.number, setup: @setup.to_s, cluster: @clusters }, &)
     end
 
     def new_cluster(outage)

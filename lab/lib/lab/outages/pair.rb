@@ -31,8 +31,8 @@ module Lab
       raise Error, "'#{name}' is not CONDITION+EVENT\nconditions: #{CONDITIONS.join(' ')}\nevents: #{EVENTS.join(' ')}"
     end
 
-    def course(*arguments)
-      PairCourse.new(self, *arguments)
+    def course(*)
+      PairCourse.new(self, *)
     end
 
     def planned?

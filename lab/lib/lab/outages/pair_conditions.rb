@@ -14,12 +14,12 @@ module Lab
       yield
     end
 
-    def unmounted_repository(&event)
-      BrokenShare.unmounted(setup.servers, &event)
+    def unmounted_repository(&)
+      BrokenShare.unmounted(setup.servers, &)
     end
 
-    def hanging_repository(&event)
-      BrokenShare.hanging(setup.servers, &event)
+    def hanging_repository(&)
+      BrokenShare.hanging(setup.servers, &)
     end
 
     def reloaded_proxies
@@ -27,16 +27,16 @@ module Lab
       yield
     end
 
-    def disabled_agent(&event)
-      between([subject], 'puppet agent --disable', 'puppet agent --enable', &event)
+    def disabled_agent(&)
+      between([subject], 'puppet agent --disable', 'puppet agent --enable', &)
     end
 
-    def dead_watcher(&event)
-      between([subject], 'systemctl stop galera-watch', 'systemctl start galera-watch', &event)
+    def dead_watcher(&)
+      between([subject], 'systemctl stop galera-watch', 'systemctl start galera-watch', &)
     end
 
-    def no_puppet_server(&event)
-      between(setup.servers, 'ip rule add dport 8140 unreachable', 'ip rule del dport 8140 unreachable', &event)
+    def no_puppet_server(&)
+      between(setup.servers, 'ip rule add dport 8140 unreachable', 'ip rule del dport 8140 unreachable', &)
     end
 
     def no_orchestrator

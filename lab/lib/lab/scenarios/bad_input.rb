@@ -7,7 +7,7 @@ module Lab
   class Scenario
     # What a held start of the database reads until it is let go, and the folder of the drop-in by which it does.
     HOLD = '/run/hold-start'
-    HOLD_UNIT = "/run/systemd/system/#{Settings::MARIADB_UNIT}.d"
+    HOLD_UNIT = "/run/systemd/system/#{Settings::MARIADB_UNIT}.d".freeze
 
     # A member that is not yet in its cluster must say so in one failed resource, and do all else in its catalog.
     def expect_only_host_failed(run, saying:, applied: '90-extra.cnf')

@@ -78,7 +78,7 @@ module Lab
       await_end_of_work
       before = database_pids.values
       planned('restart', '--yes')
-      expect (database_pids.values & before).empty?, 'the rolling restart has left a server out'
+      expect !database_pids.values.intersect?(before), 'the rolling restart has left a server out'
     end
   end
 

@@ -8,15 +8,15 @@ module Lab
   class Scenario
     private
 
-    def issue_certificate(name, *issuer, **options)
-      SiteCertificate.issue(File.join(log_dir, name), *issuer, **options)
+    def issue_certificate(name, *issuer, **)
+      SiteCertificate.issue(File.join(log_dir, name), *issuer, **)
     end
 
     # As with a public CA, the server has to send an intermediate certificate. Returns the root's.
-    def give_site_certificate(name, **options)
+    def give_site_certificate(name, **)
       root = issue_certificate('root')
       intermediate = issue_certificate('intermediate', root)
-      SiteCertificate.install(cluster.members, issue_certificate(name, intermediate, **options), intermediate)
+      SiteCertificate.install(cluster.members, issue_certificate(name, intermediate, **), intermediate)
       File.read("#{root}.pem")
     end
 

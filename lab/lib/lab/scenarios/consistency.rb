@@ -146,7 +146,7 @@ end
 
 Lab::Scenario.define 'failed-ddl', 'an ALTER TABLE fails on one member, which then gets the data of the others' do
   with_application_proxy do |writer|
-    odd = cluster.members.reverse.find { |machine| machine.name != writer.name }
+    odd = cluster.members.rfind { |machine| machine.name != writer.name }
     through_proxy('CREATE TABLE orders (id INT PRIMARY KEY, note CHAR(200)); ' \
                   'INSERT INTO orders SELECT seq, MD5(seq) FROM seq_1_to_30000')
     note "#{odd.name} has no room to sort an index"

@@ -4,7 +4,7 @@
 module Lab
   # The planted problems.
   class Scenario
-    NEGLECTED_NODE = <<~PUPPET
+    NEGLECTED_NODE = <<~PUPPET.freeze
       node /^db\\d+\\.#{Regexp.escape(Settings::DOMAIN)}$/ {
         class { 'galera::member':
           cluster                => 'cluster_1',

@@ -6,7 +6,7 @@ require_relative '../outages/module_fault'
 module Lab
   # What these have in common.
   class Scenario
-    HEALTHY_WITH_PROXIES = /\A\S+ healthy.*reached by proxy1\S+ proxy2/m.freeze
+    HEALTHY_WITH_PROXIES = /\A\S+ healthy.*reached by proxy1\S+ proxy2/m
 
     private
 

@@ -23,10 +23,10 @@ module Lab
       expect_whole(restarts: restarts)
     end
 
-    def with_clients(kinds = ['ActiveRecord', 'no pool'], &block)
+    def with_clients(kinds = ['ActiveRecord', 'no pool'], &)
       expect Status.query(member(1), PooledClients::SCHEMA), 'the tables could not be created'
       @clients = PooledClients.new(proxies, kinds, log: File.join(log_dir, 'clients.log'))
-      @clients.keep(&block)
+      @clients.keep(&)
       counts = cluster.members.map do |machine|
         Integer(Status.query(machine, 'SET wsrep_sync_wait = 1; SELECT SUM(orders) FROM pool.accounts'))
       end
@@ -47,9 +47,9 @@ module Lab
     end
 
     # `options`: of the program mariadb
-    def application_session(statements, *options, &block)
+    def application_session(statements, *options, &)
       client = BalancedClient.new(proxies.first, '--user=pooled', '--database=pool', *options)
-      client_session(client, statements, &block)
+      client_session(client, statements, &)
     end
 
     def expect_session(session, what)

@@ -8,7 +8,7 @@ module Lab
   class Scenario
     TLS = '/var/lib/galera-member/tls'
     GUEST = '/var/lib/guest'
-    OTHER_CLUSTER = <<~PUPPET
+    OTHER_CLUSTER = <<~PUPPET.freeze
       galera_certificate { 'other':
         directory => '#{GUEST}',
         keys      => { origin => 'other', revision => 1, version => 1, current => Sensitive('of another cluster') },

@@ -7,7 +7,7 @@ module Lab
   class Scenario
     SST_STARTED = 'var/lib/mysql/sst_in_progress'
     # How a member got what it lacked, as its journal says it.
-    TRANSFER = /rsync (IST|SST) completed on joiner/.freeze
+    TRANSFER = /rsync (IST|SST) completed on joiner/
 
     private
 

@@ -6,7 +6,7 @@ module Lab
   # What these have in common.
   class Scenario
     STORE_BACKUP = '/root/orchestrator.backup'
-    STORE = "#{Server::ORCHESTRATOR_STATE}/store.sqlite"
+    STORE = "#{Server::ORCHESTRATOR_STATE}/store.sqlite".freeze
 
     private
 

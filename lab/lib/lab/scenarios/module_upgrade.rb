@@ -6,7 +6,7 @@ module Lab
   # Releases with other plans and programs.
   class Scenario
     # Where plans refer to actions
-    NAME_LISTS = /^ *(?:action \w+ unless|shares|offers) ((?:.*,\n)*.*)/.freeze
+    NAME_LISTS = /^ *(?:action \w+ unless|shares|offers) ((?:.*,\n)*.*)/
 
     # Puts a release of this version, with other plan texts, on the server.
     def roll_out(version)
@@ -65,9 +65,9 @@ module Lab
     end
 
     # What the block does leaves every mariadbd as it was, and the cluster with all that it remembered.
-    def expect_nothing_lost(&block)
+    def expect_nothing_lost(&)
       before = remembered
-      expect_databases_untouched(&block)
+      expect_databases_untouched(&)
       after = remembered
       expect after == before, "what was remembered has changed: #{before} became #{after}"
       letters = cluster.status.dig('orchestrator', 'dead_letters')

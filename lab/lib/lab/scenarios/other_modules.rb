@@ -11,7 +11,7 @@ module Lab
     FROM_GALERA = 'From puppet-galera'
     OLD_PASSWORD = 'apples and pears'
     # As puppet-galera has puppetlabs-mysql write it, where it matters here.
-    OLD_MY_CNF = <<~CONF
+    OLD_MY_CNF = <<~CONF.freeze
       [mysqld]
       bind-address = ::
       binlog_format = ROW

@@ -6,7 +6,7 @@ module Lab
   # A member that has it.
   class Scenario
     # The proxy is for other hosts, and nobody listens there.
-    OWN_PUPPET_SETTINGS = <<~CONF
+    OWN_PUPPET_SETTINGS = <<~CONF.freeze
       server_list = #{Settings.certname(Settings::SERVER)}:8140
       certificate_revocation = leaf
       http_proxy_host = 127.0.0.1
@@ -15,7 +15,7 @@ module Lab
     CONF
     OWN_SOCKET = '/var/lib/mysql/own.sock'
     OWN_LOG = '/var/lib/mysql/own.err'
-    OWN_DATABASE_SETTINGS = <<~CONF
+    OWN_DATABASE_SETTINGS = <<~CONF.freeze
       log_error = #{OWN_LOG}
       socket = #{OWN_SOCKET}
       [client]

@@ -8,7 +8,7 @@ module Lab
     PLAN = 'site-modules/shop/plans/client.plan'
     # A line that cannot be right, with text that is not ASCII; and how it is told: with the file as modules name it.
     MISTAKE = "  Integer $broken = 'Grüße'\n"
-    TOLD = %r{shop/plans/client\.plan:4:\d+: .*^.*Grüße}m.freeze
+    TOLD = %r{shop/plans/client\.plan:4:\d+: .*^.*Grüße}m
     SERVER_LOG = '/var/log/puppetserver/puppetserver.log'
 
     private

@@ -9,8 +9,8 @@ module Lab
 
     private
 
-    def planned(command, *arguments, exit_code: 0)
-      result = galera(command, Settings::CLUSTER, *arguments)
+    def planned(command, *, exit_code: 0)
+      result = galera(command, Settings::CLUSTER, *)
       expect result.status == exit_code, "it ends with #{result.status}, not #{exit_code}: #{result.out}#{result.err}"
       expect !result.err.match?(/warning/i), "it warns: #{result.err}"
       result.out + result.err
@@ -115,7 +115,7 @@ module Lab
     end
 
     def rebooted_since?(before)
-      (boot_ids & before).empty?
+      !boot_ids.intersect?(before)
     rescue Error # one is off
       false
     end
@@ -140,7 +140,7 @@ Lab::Scenario.define 'how-to-planned-work', 'docs/planned-work.md to the letter,
 
     before = database_pids.values
     expect_one_away_at_most { follow(guide, restart) }
-    expect (database_pids.values & before).empty?, 'not all servers were restarted'
+    expect !database_pids.values.intersect?(before), 'not all servers were restarted'
     expect_rebooted_in_turn { follow(guide, reboot_all) }
     expect_rebooted_in_turn do
       take(guide.steps(kernel).first)

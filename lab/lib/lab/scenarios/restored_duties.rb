@@ -15,7 +15,7 @@ Lab::Scenario.define 'restore-duties',
   code = server.environment.path('modules/galera/lib/puppet_x/galera/backup/archiver.rb')
   server.machine.run('sed', '-i', '$a # changed', code)
   expect_databases_untouched { expect_ok run_together }
-  expect (archivers.call & before).empty?, 'an archiver keeps running the old code'
+  expect !archivers.call.intersect?(before), 'an archiver keeps running the old code'
 
   note "each member has an enabled and a disabled event, and root's password changes after the backup"
   members.product(%w[ENABLE DISABLE]) do |machine, status|

@@ -98,8 +98,8 @@ module Lab
       times.sort.each_cons(2).any? { |(_, back), (gone, _)| gone < back }
     end
 
-    def expect_quorum_kept(&change)
-      seen = while_writing_to_etcd(&change)
+    def expect_quorum_kept(&)
+      seen = while_writing_to_etcd(&)
       expect seen['failed'].zero? && seen['written'].positive?, "the client could not always write: #{seen}"
     end
 
@@ -111,8 +111,8 @@ module Lab
       cluster.members.zip(before, ids.call).reject { |_, old, new| old == new }.map { |machine, _| machine.name }
     end
 
-    def expect_restarts(unit, wanted, &change)
-      found = restarted(unit, &change)
+    def expect_restarts(unit, wanted, &)
+      found = restarted(unit, &)
       expect found == wanted, "#{unit} was restarted on #{found}, not on #{wanted}"
     end
 

@@ -58,8 +58,8 @@ module Lab
       JSON.parse(client.value).tap { |answers| note "the client: #{answers}" }
     end
 
-    def expect_all_requests_served(&change)
-      answers = while_requesting(&change)
+    def expect_all_requests_served(&)
+      answers = while_requesting(&)
       expect answers.keys == ['200'], "requests have failed: #{answers}"
     end
   end

@@ -73,10 +73,10 @@ module Lab
     end
 
     # The application moves with the site.
-    def move_site(workload, replica, &commands)
+    def move_site(workload, replica, &)
       workload.keep do
         await_ready_replica(replica)
-        follow_site('Move to the second site', &commands)
+        follow_site('Move to the second site', &)
         note format('from the last write to the promoted server: %.0f s', Shell.now - workload.history.acknowledged_at)
       end
       continue_on(workload, [replica])

@@ -130,7 +130,7 @@ module Lab
                                        'override_options' => { 'mysqld' => { 'innodb_strict_mode' => 0 } }
                                      }))
     expect_ok run_on(cluster.members)
-    Shell.wait_until('all to restart', seconds: 300, every: 2) { (database_pids.values & before).empty? }
+    Shell.wait_until('all to restart', seconds: 300, every: 2) { !database_pids.values.intersect?(before) }
     wait_until_restored
     columns = (1..60).map { |number| "c#{number} VARCHAR(50)" }.join(', ')
     as_root(member(1), "CREATE TABLE shop.wide (id SERIAL, #{columns}) CHARSET utf8mb4; INSERT shop.wide VALUES ()")

@@ -36,8 +36,8 @@ module Lab
     end
 
     # Clients write through the proxies while the block runs. Yields the ledger of the direct client.
-    def without_interruption(site, &block)
-      seen = OutsideClient.watch(site, File.join(log_dir, 'clients.jsonl')) { keep_ledger(&block) }
+    def without_interruption(site, &)
+      seen = OutsideClient.watch(site, File.join(log_dir, 'clients.jsonl')) { keep_ledger(&) }
       complaints = seen.complaints(planned: true).values.flatten
       expect complaints.empty?, complaints.join('; ')
       note "#{seen.orders.size} transactions through the proxies, and none was interrupted"

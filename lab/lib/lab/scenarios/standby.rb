@@ -105,10 +105,10 @@ module Lab
     end
 
     # The block moves the store on the Puppet Server's host.
-    def expect_store_moved(&move)
+    def expect_store_moved(&)
       before = cluster_variables
       expect before.key?('nodes'), "the orchestrator shows no state: #{before}"
-      expect_databases_untouched(&move)
+      expect_databases_untouched(&)
       wait_for_watchers_at(server.machine)
       after = cluster_variables
       changed = (before.keys | after.keys).reject { |key| before[key] == after[key] }

@@ -18,12 +18,12 @@ module Lab
     private
 
     # A cluster on Debian 12 with the workload, whose members can reach the packages of Debian 13.
-    def with_next_debian(parameters = {}, &block)
+    def with_next_debian(parameters = {}, &)
       expect self.class.platforms.empty?, 'this scenario needs members on Debian 12'
       @upgrade_parameters = parameters
       formed_cluster(parameters.empty? ? {} : { 'member_parameters' => parameters })
       NextDebian.offer(cluster.members)
-      keep_ledger(ledger: Workload.new(cluster.members), &block)
+      keep_ledger(ledger: Workload.new(cluster.members), &)
     ensure
       self.class.spoilt = true
     end

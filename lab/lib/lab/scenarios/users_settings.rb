@@ -9,7 +9,7 @@ module Lab
     MY_CNF = '/etc/mysql/my.cnf'
     # As puppetlabs-mysql writes its end, unless told otherwise.
     WITHOUT_OURS = "[client]\nport = 3306\n\n!includedir /etc/mysql/conf.d/\n"
-    NOT_READ = %r{does not read /etc/mysql/mariadb\.conf\.d/80-galera\.cnf.*/etc/mysql/my\.cnf includes only}.freeze
+    NOT_READ = %r{does not read /etc/mysql/mariadb\.conf\.d/80-galera\.cnf.*/etc/mysql/my\.cnf includes only}
     TRICKY = { 'a' => ' blanks ', 'b' => 'C:\new', 'c' => %q(it's "so" # really), 'd' => 'là', 'e' => '"in quotes"',
                'f' => '[x]=!;' }.freeze
     USERS_OPTIONS = {
@@ -20,7 +20,7 @@ module Lab
     }.freeze
 
     # As a unit of the user's own does it, behind the back of start-mariadbd.
-    START_OUTSIDE = <<~SHELL
+    START_OUTSIDE = <<~SHELL.freeze
       set -e
       unit=/run/systemd/system/#{Settings::MARIADB_UNIT}.d
       mkdir -p "$unit"

@@ -18,7 +18,7 @@ module Lab
     LIMIT_SECONDS = 600
     # After a power cut the lock names a process that was. Puppet asks whether that is an agent, and gives up where
     # another one that got its number ends in that moment.
-    STALE_LOCK = /Execution of 'ps .* -o comm=' returned 1/.freeze
+    STALE_LOCK = /Execution of 'ps .* -o comm=' returned 1/
     LIMIT = %W[timeout --kill-after=10 #{LIMIT_SECONDS}].freeze
     ARGUMENTS = %w[agent -t --color=false].freeze
     # Waits for a run that the member's watcher has started.
@@ -26,7 +26,7 @@ module Lab
 
     # Resources whose changes are the main steps of a run.
     STEP = %r{\ANotice:\s/Stage.*/((?:Package|Db_snapshot_install|Galera_bootstrap|Galera_member)\[.*|
-                                   Service\[[^\]]*\]/ensure:.*)}x.freeze
+                                   Service\[[^\]]*\]/ensure:.*)}x
 
     class << self
       # Whether only the main steps, warnings and errors are shown.
@@ -59,8 +59,8 @@ module Lab
     end
 
     # All at the same time; outcomes in the order of the machines.
-    def self.together(machines, *arguments, shown: true)
-      Shell.in_parallel(machines) { |machine| new(machine, *arguments, shown: shown).call }
+    def self.together(machines, *, shown: true)
+      Shell.in_parallel(machines) { |machine| new(machine, *, shown: shown).call }
     end
 
     def self.table(outcomes)
@@ -79,10 +79,10 @@ module Lab
     end
 
     # With a block: called with each line as it comes.
-    def call(&on_line)
+    def call(&)
       @machine.request_certificate
-      outcome = run(&on_line)
-      outcome.code == 1 && outcome.output.match?(STALE_LOCK) ? run(&on_line) : outcome
+      outcome = run(&)
+      outcome.code == 1 && outcome.output.match?(STALE_LOCK) ? run(&) : outcome
     end
 
     private

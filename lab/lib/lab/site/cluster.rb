@@ -8,7 +8,7 @@ require_relative '../machines/small_memory'
 module Lab
   # The machines of the lab as a whole: what the commands of lab/lab do.
   class Cluster
-    MEMBER_CONF = <<~CONF
+    MEMBER_CONF = <<~CONF.freeze
       [main]
       server = #{Settings.certname(Settings::SERVER)}
       certname = %<certname>s
@@ -119,8 +119,8 @@ module Lab
       members.all? { |machine| machine.platform == platform_of(machine.name) }
     end
 
-    def run(machines, *arguments)
-      AgentRun.together(machines, *arguments)
+    def run(machines, *)
+      AgentRun.together(machines, *)
     end
 
     def status

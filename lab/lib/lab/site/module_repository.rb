@@ -11,7 +11,7 @@ module Lab
     SOURCE = 'main'
     WORKFLOW = '.github/workflows/ci.yml'
     # The lab has a release already, and takes its files in place of these steps.
-    BUILD = %r{\Atools/(install-dependencies|build-release)\b}.freeze
+    BUILD = %r{\Atools/(install-dependencies|build-release)\b}
 
     # `url`: the address under which users find the directory.
     def initialize(directory, url, project: Settings.project_dir)
@@ -40,8 +40,8 @@ module Lab
       "#{@directory}.git"
     end
 
-    def git(clone, *arguments)
-      Shell.run('git', '-C', clone, *arguments).chomp
+    def git(clone, *)
+      Shell.run('git', '-C', clone, *).chomp
     end
 
     def clone(from, to, *options)

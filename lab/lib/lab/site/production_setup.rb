@@ -13,7 +13,7 @@ module Lab
     SETTINGS = { 'wsrep_slave_threads' => 1, 'thread_handling' => 'pool-of-threads' }.freeze
     CLIENTS_PER_PROXY = 3
     PORTS = [3306, 3307].freeze
-    READ_BIND = "0.0.0.0:#{PORTS.last}"
+    READ_BIND = "0.0.0.0:#{PORTS.last}".freeze
     READY_SECONDS = 300
     RUN_SECONDS = 30
 

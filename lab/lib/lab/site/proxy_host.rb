@@ -6,7 +6,7 @@ module Lab
   # A machine whose catalog has galera::haproxy.
   class ProxyHost
     NAMES = %w[proxy1 proxy2].freeze
-    UNIT = "galera-haproxy-#{Settings::CLUSTER}"
+    UNIT = "galera-haproxy-#{Settings::CLUSTER}".freeze
     RULE = { 'name' => 'proxies', 'routes' => '/plan/v1/clusters/*/overview', 'allow' => '/proxy.*/' }.freeze
     # What members and orchestrator need for it
     VALUES = { 'galera::watcher::health_port' => 9200,

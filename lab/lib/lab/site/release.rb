@@ -7,7 +7,7 @@ module Lab
   # A built module release: a tar.gz as the Forge takes it, with everything under <author>-<name>-<version>/.
   class Release
     SOURCES = '{lib,manifests,types,plans,data,files,templates,functions,native}/**/*'
-    NOT_SHIPPED = %r{\Anative/(tests|fuzz|bench|simulator)/|\.md\z}.freeze
+    NOT_SHIPPED = %r{\Anative/(tests|fuzz|bench|simulator)/|\.md\z}
 
     attr_reader :path
 

@@ -19,7 +19,7 @@ module Lab
     ORCHESTRATOR_SOCKET = 'plan-orchestrator.socket'
     ORCHESTRATOR_STATE = '/var/lib/plan-orchestrator'
 
-    PUPPET_CONF = <<~CONF
+    PUPPET_CONF = <<~CONF.freeze
       [main]
       server = #{Settings.certname(Settings::SERVER)}
       certname = #{Settings.certname(Settings::SERVER)}
@@ -34,13 +34,13 @@ module Lab
                 '-XX:+UseTransparentHugePages -Djruby.logger.class=com.puppetlabs.jruby_utils.jruby.Slf4jLogger'
     # On a busy host, the package's five minutes end each start before it is through, and systemd begins another.
     START_LIMIT = "[Service]\nTimeoutStartSec=30min\n"
-    R10K_CONF = <<~CONF
+    R10K_CONF = <<~CONF.freeze
       ---
       cachedir: #{R10K_CACHE}
       forge:
         baseurl: http://127.0.0.1:#{FORGE_PORT}
     CONF
-    FORGE_UNIT = <<~UNIT
+    FORGE_UNIT = <<~UNIT.freeze
       [Unit]
       Description=Module forge of the lab
       [Service]

@@ -9,7 +9,7 @@ module Lab
     VARIABLES = %w[wsrep_cluster_size wsrep_cluster_status wsrep_local_state_comment wsrep_ready wsrep_connected
                    wsrep_cluster_state_uuid wsrep_last_committed wsrep_incoming_addresses].freeze
     NUMBERS = %w[wsrep_cluster_size wsrep_last_committed].freeze
-    QUERY = "SHOW GLOBAL STATUS WHERE Variable_name IN (#{VARIABLES.map { |name| "'#{name}'" }.join(', ')})"
+    QUERY = "SHOW GLOBAL STATUS WHERE Variable_name IN (#{VARIABLES.map { |name| "'#{name}'" }.join(', ')})".freeze
     SYNCED = { 'wsrep_cluster_status' => 'Primary', 'wsrep_local_state_comment' => 'Synced',
                'wsrep_ready' => 'ON' }.freeze
 

@@ -112,8 +112,10 @@ module PuppetX
 
         # nil unless it is a small text file
         def digest_of(path)
-          content = File.file?(path) && File.size(path) <= LARGEST_SETTINGS ? File.binread(path) : nil
-          Digest::SHA256.hexdigest(content) if content && !content.include?("\0")
+          return unless File.file?(path) && File.size(path) <= LARGEST_SETTINGS
+
+          content = File.binread(path)
+          Digest::SHA256.hexdigest(content) unless content.include?("\0")
         end
       end
     end

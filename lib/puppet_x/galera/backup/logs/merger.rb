@@ -26,7 +26,7 @@ module PuppetX
           # The block says whether the rows of a TableMap may be merged.
           def initialize(&mergeable)
             @mergeable = mergeable
-            @maps = Hash.new { |known, body| known[body] = TableMap.new(body) }
+            @maps = Hash.new { |known, body| known[body] = TableMap.new(body) } # steep:ignore
             @accepted = {}
             @window = ''.b
             @start = @checksum = 0

@@ -1,6 +1,6 @@
 // Drives a language server as editors do, with Microsoft's client side of the protocol.
 //
-//   node client.js COMMAND ARGUMENT...    (NODE_PATH says where the packages are)
+//   node language_client.js COMMAND ARGUMENT...    (NODE_PATH says where the packages are)
 //
 // Standard input is an array of steps: ["request", METHOD, PARAMETERS], ["notify", METHOD, PARAMETERS], and
 // ["await", METHOD] for the next notification of the server. Prints what requests and `await` gave, and how the server ended.
