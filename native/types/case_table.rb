@@ -1,4 +1,4 @@
-#!/usr/bin/env ruby
+#!/usr/bin/ruby
 # frozen_string_literal: true
 
 # Writes case_table.def from Ruby's own Unicode data: case_table.rb > case_table.def

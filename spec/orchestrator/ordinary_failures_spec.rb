@@ -121,7 +121,7 @@ RSpec.describe 'An ordinary failure' do
     cluster.see_all_stopped
     reports = { 1 => { seqno: -1, recovery_error: 'Page is corrupted' }, 2 => { seqno: 42 }, 3 => { seqno: 42 } }
     %i[stopped held].product(reports.to_a) do |state, (number, fields)|
-      cluster.member(number).tap(&:exchange).public_send(state, **fields)
+      cluster.member(number).tap(&:outlook).public_send(state, **fields)
     end
     answer = cluster.members.preview('rebuild_requests', member: cluster.name(1)).body.to_s
     expect(answer).to match(/does not start yet: it waits for newer data.*galera bootstrap cluster_1 db2/)

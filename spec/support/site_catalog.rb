@@ -30,7 +30,11 @@ RSpec.shared_context "with a site's catalog" do
 
   # Fails on a duplicate, an unknown reference or a cycle.
   def agent_catalog(manifest)
-    catalog = compile(manifest).to_ral
+    compiled = compile(manifest)
+    # Deferred values become lazy, as in an agent, and are never called.
+    environment = Puppet::Node::Environment.create(:production, [])
+    Puppet::Pops::Evaluator::DeferredResolver.resolve_and_replace(nil, compiled, environment, false)
+    catalog = compiled.to_ral
     catalog.finalize
     graph = catalog.relationship_graph(Puppet::Graph::SequentialPrioritizer.new)
     cycles = graph.find_cycles_in_graph.map { |cycle| cycle.map(&:ref).join(', ') }

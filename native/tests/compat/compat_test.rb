@@ -1,4 +1,4 @@
-#!/usr/bin/env ruby
+#!/usr/bin/ruby
 # frozen_string_literal: true
 
 # Runs every expression by `planctl eval --batch` and by the installed Puppet, and compares: value with value, error

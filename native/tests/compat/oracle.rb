@@ -1,4 +1,4 @@
-#!/usr/bin/env ruby
+#!/usr/bin/ruby
 # frozen_string_literal: true
 
 # Asks the installed Puppet what types, operators and functions make of values, and writes its answers as a table that
