@@ -56,6 +56,26 @@ module Lab
       versions = [server.machine.run('plan-orchestrator', '--version')[/[\d.]+/], *watcher_versions]
       expect versions.all?(version), "orchestrator and watchers have the releases #{versions}, and not #{version}"
     end
+
+    # Each member also runs nginx, in a rolling group.
+    def declare_web_on_members(setting)
+      path = server.environment.path('manifests/site.pp')
+      manifest = server.machine.run('cat', path).gsub(/^.* # web\n/, '')
+      manifest.sub!(/^ *galera::cluster .*\n/) { "#{it}galera::rolling_group { 'web': } # web\n" }
+      manifest.sub!(/^ *include galera::member\n/) { it + <<~PUPPET }
+        package { 'nginx': ensure => installed } # web
+        -> file { '/etc/nginx/conf.d/site.conf': content => '#{setting}' } # web
+        ~> service { 'nginx': ensure => running } # web
+        galera::rolling_service { 'nginx': group => 'web' } # web
+      PUPPET
+      server.machine.write(path, manifest)
+    end
+
+    def expect_mixed_releases
+      versions = watcher_versions
+      expect versions.uniq.size == 2, "the members have the releases #{versions}"
+      note "the members have the releases #{versions.join(', ')}"
+    end
   end
 
   Scenario.define 'upgrade-by-the-manual',
@@ -71,6 +91,38 @@ module Lab
         changed = run_on(machines).reject { |run| run.code.zero? }
         expect changed.empty?, "the manual's runs have left work for another one: #{AgentRun.table(changed).join('; ')}"
       end
+    ensure
+      remove_module
+    end
+  end
+
+  Scenario.define 'upgrade-interrupted',
+                  'halfway through the upgrade of the production site: full transfers, and a power cut' do
+    with_site_of_last_release do |site, _machines|
+      upgraded, _, left_behind = cluster.members
+      cluster.members.each { DebianPackages.offer(it, 'nginx', %w[nginx curl socat needrestart]) }
+      declare_web_on_members('# 1')
+      expect_ok [orchestrator_run, *run_on(cluster.members)]
+
+      copy_release(Release.find)
+      without_interruption(site) do
+        left_behind.run('puppet', 'agent', '--disable', 'stays at the last release')
+        server.reinstall_module(Release.find)
+        expect_ok [orchestrator_run, *run_on([upgraded])]
+      end
+      keep_ledger do |ledger|
+        [upgraded, left_behind].each { take_full_transfer(it) }
+        left_behind.run('puppet', 'agent', '--enable')
+        expect_mixed_releases
+        cut_all_and_recover
+        ledger.wait_for_rows(Scenario::ROWS)
+      end
+
+      without_interruption(site) { follow(how_to, 'Upgrade this module', without: %w[standby]) }
+      expect_programs_of(Release.find.version)
+      expect_site_at_work
+      declare_web_on_members('# 2')
+      expect_restarts('nginx', cluster.members.map(&:name)) { expect_ok run_on(cluster.members) }
     ensure
       remove_module
     end
