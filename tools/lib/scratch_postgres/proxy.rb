@@ -23,8 +23,13 @@ module ScratchPostgres
       end
 
       def disconnect
-        [client, server].each(&:close)
+        Proxy.close(client, server)
       end
+    end
+
+    # If a thread is killed while it closes a socket, Ruby 4.0 raises ThreadError in the thread that was reading it.
+    def self.close(*sockets)
+      Thread.handle_interrupt(Object => :never) { sockets.compact.each(&:close) }
     end
 
     attr_reader :port
@@ -81,7 +86,7 @@ module ScratchPostgres
     rescue *CLOSED
       pass # the other side learns of the end only when the path is there
     ensure
-      [client, server].compact.each(&:close)
+      Proxy.close(client, server)
     end
 
     def relay_request(client, server, swallowed)
@@ -103,7 +108,7 @@ module ScratchPostgres
       end
     rescue *CLOSED
       pass
-      client.close
+      Proxy.close(client)
     end
   end
 end
