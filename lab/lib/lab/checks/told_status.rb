@@ -14,7 +14,7 @@ module Lab
     EXIT_CODES = { 'healthy' => 0, 'maintenance' => 0, 'unknown' => 1 }.freeze
     NOT_HEALTHY = 2
     HEALTH = /^plan_orchestrator_cluster_health\{cluster="(?<cluster>[^"]*)",health="(?<health>\w+)"\} 1$/
-    SERVING = /^plan_orchestrator_member_serving\{cluster="[^"]*",member="(?<member>[^"]*)"\} (?<serving>[01])$/
+    SERVING = /^plan_orchestrator_member_serving\{cluster="#{Settings::CLUSTER}",member="([^"]*)"\} ([01])$/
 
     def initialize(cluster)
       @cluster = cluster
