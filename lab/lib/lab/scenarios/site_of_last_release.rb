@@ -71,6 +71,15 @@ module Lab
       server.machine.write(path, manifest)
     end
 
+    # After a power cut of all members, no archiver can tell whether an unlogged statement has changed an account.
+    def accept_doubt_about_accounts(replica)
+      problems = JSON.parse(replica.try(*replica.puppet, 'galera', 'replica', '--render-as', 'json').out)['problems']
+      return if problems.empty?
+
+      expect problems.all? { it['text'].start_with?('check the accounts') }, "the replica has problems: #{problems}"
+      replica.run(*replica.puppet, 'galera', 'replica', 'accept', '--yes')
+    end
+
     def expect_mixed_releases
       versions = watcher_versions
       expect versions.uniq.size == 2, "the members have the releases #{versions}"
@@ -120,6 +129,7 @@ module Lab
 
       without_interruption(site) { follow(how_to, 'Upgrade this module', without: %w[standby]) }
       expect_programs_of(Release.find.version)
+      accept_doubt_about_accounts(site.replica)
       expect_site_at_work
       declare_web_on_members('# 2')
       expect_restarts('nginx', cluster.members.map(&:name)) { expect_ok run_on(cluster.members) }

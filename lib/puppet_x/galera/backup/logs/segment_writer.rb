@@ -15,6 +15,7 @@ module PuppetX
         # index. Statements are held back until a transaction follows them.
         class SegmentWriter
           MAX_TABLES = 500
+          COPY_BYTES = 1 << 20
 
           # The seqno with which the server was started, for the next segment.
           attr_writer :resumed
@@ -27,6 +28,7 @@ module PuppetX
             @held = []
             @local = LocalWrites.new
             @closed = 0
+            @buffer = ''.b
             @accounts = [nil]
           end
 
@@ -62,8 +64,12 @@ module PuppetX
           def flush
             file, start, stop = @extent
             @extent = nil
-            return if file.nil? || IO.copy_stream(file, @out, stop - start, start) == stop - start
-
+            # IO.copy_stream would end early on overlayfs, while the server's last write has not returned.
+            while file && start < stop
+              bytes = file.pread([stop - start, COPY_BYTES].min, start, @buffer)
+              start += @out.write(bytes)
+            end
+          rescue EOFError
             raise Error, "#{file.path} was truncated while it was read"
           end
 
