@@ -95,8 +95,8 @@ module Lab
     # a buffer pool, and are filled much sooner.
     def large_writer_killed
       machine = writer
-      machine.write('/run/ballast.sql', "#{BALLAST} DO SLEEP(#{ProxiedWrites::PATIENCE});")
-      machine.run('systemd-run', '--collect', 'mariadb', '-e', 'source /run/ballast.sql')
+      machine.write('/root/ballast.sql', "#{BALLAST} DO SLEEP(#{ProxiedWrites::PATIENCE});")
+      machine.run('systemd-run', '--collect', 'mariadb', '-e', 'source /root/ballast.sql')
       wait_until('the memory to fill') { machine.run('mariadb', '-e', 'SHOW PROCESSLIST').include?('DO SLEEP') }
       @since = Shell.now
       kill(machine)
