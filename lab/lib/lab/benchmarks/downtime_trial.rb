@@ -1,13 +1,14 @@
 # frozen_string_literal: true
 
 require_relative '../machines/firmware'
+require_relative '../machines/slow_disk'
 require_relative 'hand_recovery'
 require_relative '../clients/proxied_writes'
 
 module Lab
   # One outage of one cluster under writes, until all members are Synced again.
   class DowntimeTrial
-    CASES = %w[power_cut site_outage writer_killed other_killed large_writer_killed writer_frozen other_disk_hangs
+    CASES = %w[power_cut site_outage writer_killed other_killed large_writer_killed writer_frozen device_hangs
                writer_vanishes writer_reboots].freeze
     HUNG_SECONDS = 60
     # 8 GB, in pieces within the default max_allowed_packet
@@ -102,8 +103,9 @@ module Lab
       kill(machine)
     end
 
-    def other_disk_hangs
-      (@machines - [writer]).last.drive.frozen { sleep HUNG_SECONDS }
+    # A frozen file system would not do: it also stops the server's receiving, so flow control never begins.
+    def device_hangs
+      SlowDisk.during([writer], program: 'mariadbd', bytes_per_second: 1) { sleep HUNG_SECONDS }
     end
 
     def writer_frozen
