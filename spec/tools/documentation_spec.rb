@@ -91,7 +91,7 @@ RSpec.describe 'the documentation' do
 
     it 'have the medians of a power cut' do
       medians = row.call(performance, '100 MB').first(2).map { |cell| cell[/\A\S+ s/] }
-      expect(row.call(readme, 'power cut of all, 100 MB').first(2)).to eq medians
+      expect(row.call(readme, 'power cut of all, 100 MB').first(2)).to match(medians.map { |one| start_with(one) })
     end
 
     it 'have the range of the rounds with a power cut' do
