@@ -46,10 +46,11 @@ RSpec.describe 'the commands on a PostgreSQL store' do
     name = File.dirname(saved).delete_prefix("#{released}/")
     it "move #{name} there and back with every row", quick: name.end_with?('stopped-one-missing') do
       put_store(saved)
-      expect(first.run('move-store', 'postgresql')).to succeed_with('1 cluster')
-      expect(first.run('backup', "#{directory}/backup")).to succeed_with('1 cluster')
-      expect(first.run('move-store', 'sqlite')).to succeed_with('1 cluster')
-      expect(rows(saved)['conversations'].size).to eq(3)
+      clusters, conversations = name.end_with?('rolling-group') ? [2, be_positive] : [1, eq(3)]
+      expect(first.run('move-store', 'postgresql')).to succeed_with("#{clusters} cluster")
+      expect(first.run('backup', "#{directory}/backup")).to succeed_with("#{clusters} cluster")
+      expect(first.run('move-store', 'sqlite')).to succeed_with("#{clusters} cluster")
+      expect(rows(saved)['conversations'].size).to conversations
       expect([rows("#{directory}/backup"), rows(first.store)]).to eq([rows(saved)] * 2)
     end
   end
