@@ -18,10 +18,11 @@ TRIALS = {
 }.freeze
 
 $stdout.sync = true
-options = { rounds: 1, minutes: 1, control: true, watcher: 'build/release/bin/galera-watch' }
+options = { rounds: 1, minutes: 1, seed: 0, control: true, watcher: 'build/release/bin/galera-watch' }
 name, *cases = OptionParser.new do |known|
   known.on('--rounds N', Integer)
   known.on('--minutes N', Integer)
+  known.on('--seed N', Integer)
   known.on('--[no-]control')
   known.on('--watcher FILE')
 end.parse(ARGV, into: options)

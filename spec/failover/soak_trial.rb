@@ -13,6 +13,7 @@ module Failover
 
     def initialize(_cases, options)
       @minutes = options[:minutes]
+      @seed = options[:seed]
       @sides = options[:control] ? [true, false] : [true]
     end
 
@@ -22,7 +23,7 @@ module Failover
         @lost_rows = 0
         views = Hash.new(0)
         (1..@minutes).each do |minute|
-          @sides.each { |watched| views[watched] += play_minute(watched, Random.new(minute)) }
+          @sides.each { |watched| views[watched] += play_minute(watched, Random.new(@seed + minute)) }
           puts "minute #{minute}: #{views[true]} views with watchers, #{views[false]} with Galera alone"
         end
         acts = cluster.count_acts
