@@ -26,6 +26,26 @@ RSpec.describe 'The status on a terminal' do
     end
   end
 
+  context "when db3's agent reports that it has lost the others" do
+    before do
+      cluster.member(3).synced(cluster_status: 'non-Primary', local_state: 'Initialized', gave_up: true)
+      cluster.see(3, cluster_status: 'non-Primary', local_state: 'Initialized', cluster_size: 1)
+    end
+
+    it 'does not wait for members that their watchers show as Primary, or offer to exclude them' do
+      cluster.see([1, 2], cluster_size: 2)
+      cluster.await_review
+      expect(text).to start_with('cluster_1: degraded')
+      expect(text).not_to include('exclude')
+    end
+
+    it 'waits for them once no watcher shows that' do
+      cluster.see([1, 2], server: 'failed', sql: 'none')
+      cluster.await_review
+      expect(text).to include("cluster 'cluster_1' may still run there, without db3")
+    end
+  end
+
   RecordedReports::SERIES.each do |series|
     context "with reports from MariaDB #{series}" do
       way_out = ->(name) { "'puppet galera maintenance cluster_1 #{name}.example.com on" }
