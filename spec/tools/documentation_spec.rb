@@ -83,7 +83,7 @@ RSpec.describe 'the documentation' do
     row = ->(page, label) { page.lines.grep(/\A\| #{Regexp.escape(label)}/).fetch(0).split('|').drop(2).map(&:strip) }
     sentences = readme.tr("\n", ' ')
 
-    ['the writer is killed', 'the writer is frozen', 'the writer reboots'].each do |outage|
+    ['the writer is killed', 'the writer is frozen', "the writer's disk hangs", 'the writer reboots'].each do |outage|
       it "are those of docs/performance.md: #{outage}" do
         expect(row.call(readme, outage)).to eq row.call(performance, outage)
       end
