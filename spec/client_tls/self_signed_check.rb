@@ -103,7 +103,8 @@ RSpec.describe 'the self-signed certificate for clients' do
 
   it "gives way to the unit's arguments, and to the option files that they name" do
     File.write('/srv/more.cnf', "[mysqld]\nssl = 0\n")
-    expect([offered('--skip-ssl'), offered('--defaults-extra-file=/srv/more.cnf', '--a'), offered('--a')])
+    other = '--skip-name-resolve'
+    expect([offered('--skip-ssl'), offered('--defaults-extra-file=/srv/more.cnf', other), offered(other)])
       .to eq(['', '', pem])
   end
 
