@@ -20,7 +20,7 @@ RSpec.describe 'puppet galera restore_table' do
     system('mariadb-install-db', *options, out: File::NULL, exception: true)
     socket = "--socket=#{@directory}/copy.sock"
     @pid = spawn('mariadbd', *options, socket, *galera::Snapshot::PrivateServer.beside(@directory), err: File::NULL)
-    @copy = galera::Server.new(command: PrivateCluster::Options.new([socket]))
+    @copy = galera::Server.new(command: PrivateCluster::Options.new([*options, socket]))
     @members = PrivateCluster::NAMES.map { |name| @cluster.server(name) }
     Timeout.timeout(120) { sleep 0.2 until @copy.status.sql == 'ok' }
     FileUtils.mkdir_p(File.dirname(galera::Backup::PrivateCopy::RECORD))

@@ -22,7 +22,7 @@ class PrivateCluster
   end
 
   def server(name)
-    PuppetX::Galera::Server.new(command: Options.new(["--socket=#{path(name)}.sock"]))
+    PuppetX::Galera::Server.new(command: Options.new(settings(name)))
   end
 
   # Returns when all members have applied it.
