@@ -109,7 +109,7 @@ Lab::Scenario.define 'generate-types', 'puppet generate types and catalogs, on a
                      .reject { |file| server.machine.try('test', '-s', file).ok? }
     expect missing.empty?, "not generated: #{missing.join(', ')}: #{said}"
     fresh_cluster('member_parameters' => { 'wait' => 10 })
-    expect_only_host_failed run_agent(member(1)), saying: /plan_engine\.so/
+    expect_only_host_failed run_agent(member(1)), saying: /plan_engine\.so/, applied: '50-galera.conf'
   ensure
     server.machine.run('rm', '-rf', server.environment.path('.resource_types'))
     server.reinstall_module(Lab::Release.find)
