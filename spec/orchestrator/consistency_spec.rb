@@ -53,6 +53,22 @@ RSpec.describe 'What the cluster does to keep its members equal' do
     cluster.members.overview['members'].map { |row| row['verdicts'] }
   end
 
+  it 'says what becomes of a member that Galera has voted out, before its agent has run' do
+    see([1, 2], cluster_size: 2)
+    see(3, cluster_status: 'Disconnected', local_state: 'Inconsistent', cluster_size: 0)
+    expect(entry('member_down')['next']).to include('keeps its data aside and rejoins', 'names the table')
+  end
+
+  { %w[diverged] => 'a full state transfer', %w[before-restore] => 'a restore',
+    %w[diverged before-restore diverged] => 'a full state transfer and a restore' }.each do |kinds, cause|
+    it "names the cause of each kept copy: #{cause}" do
+      copies = kinds.map.with_index { |kind, at| "/var/lib/mysql.#{kind}-#{at}" }
+      cluster.member(1).synced(kept_copies: copies)
+      see(all)
+      expect(entry('kept_copy')['text']).to end_with("from before #{cause} in #{copies.join(', ')}")
+    end
+  end
+
   describe 'tables that do not replicate' do
     define_method(:see_tables) do |numbers, used: [], unused: [], remote: false, **details|
       lists = { used: used, unused: unused }.transform_values { |names| { names: names, count: names.size } }
@@ -60,6 +76,15 @@ RSpec.describe 'What the cluster does to keep its members equal' do
     end
 
     before { upgrade(all) }
+
+    it 'are not offered for acceptance without the price' do
+      price = "if the application can lose their rows whenever the writer moves, list them in 'accept'"
+      report(all, local_writes: 'refused')
+      [{ unused: ['`a`.`t`'] }, { used: ['`a`.`t`'] }].each do |tables|
+        see_tables(all, **tables)
+        expect(entry('unreplicated_tables')['next']).to include(price)
+      end
+    end
 
     it 'are refused once no member uses one, and stay so' do
       see_tables([2, 3], unused: ['`a`.`t`'])
