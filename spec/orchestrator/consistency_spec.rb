@@ -249,7 +249,11 @@ RSpec.describe 'What the cluster does to keep its members equal' do
     end
 
     it 'has the members that differ rebuilt one at a time, the second from the first' do
-      see_difference([2, 3])
+      see(3, work: { 'job-compare' => { id: 'migration.0.1', state: 'running', process: { alive: true } } })
+      see_difference(2)
+      expect(outlook_when_shown('comparison_failed')).not_to include('rebuilds') # db3 may differ, too
+
+      see_difference(3)
       first, rebuild = await_outlook('rebuilds').first
       expect(outlook_when_shown('comparison_failed')['rebuilds']).to match(first => include('from' => cluster.name(1)))
       expect(cluster.entries.map { |one| one['code'] }).to eq(%w[comparison_failed] * 2)
