@@ -39,9 +39,8 @@ RSpec.describe 'OpenBolt' do
   end
 
   define_method(:bolt) do |*words|
-    environment = { 'GEM_HOME' => gems, 'PATH' => "#{gems}/bin:#{ruby}/bin:#{ENV.fetch('PATH')}", 'BOLT_GEM' => 'true',
-                    'HOME' => host.directory, 'BOLT_DISABLE_ANALYTICS' => 'true' }
-    host.run('bolt', *words, environment: environment, chdir: host.path('ops'))
+    host.run('env', "GEM_HOME=#{gems}", "HOME=#{host.directory}", 'BOLT_GEM=true', 'BOLT_DISABLE_ANALYTICS=true',
+             "#{gems}/bin/bolt", *words, chdir: host.path('ops'))
   end
 
   # The task's result

@@ -10,7 +10,8 @@ require_relative 'privileges'
 class OperatorHost
   ROOT = File.expand_path('../..', __dir__)
   # The commands are those of Debian's Puppet. The gem has other paths than /etc/puppet.
-  WITHOUT_BUNDLE = 'PATH=$(echo "$PATH" | sed "s|$GEM_HOME/bin:||"); unset GEM_HOME GEM_PATH RUBYOPT RUBYLIB'
+  WITHOUT_BUNDLE = 'PATH=$(echo "$PATH" | sed "s|$GEM_HOME/bin:||"); ' \
+                   'unset GEM_HOME GEM_PATH RUBYOPT RUBYLIB BUNDLER_SETUP'
 
   attr_reader :directory
 
@@ -59,8 +60,8 @@ class OperatorHost
   end
 
   # [exit code, standard output, standard error]
-  def run(*words, environment: {}, **options)
-    out, err, status = Open3.capture3(environment, *command(*words), **options)
+  def run(*words, **options)
+    out, err, status = Open3.capture3(*command(*words), **options)
     [status.exitstatus, out.force_encoding(Encoding::UTF_8), err.force_encoding(Encoding::UTF_8)]
   end
 end
