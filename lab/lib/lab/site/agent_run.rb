@@ -16,9 +16,9 @@ module Lab
     OK = [0, 2].freeze
     # Far more than a run may take; one that hangs must not hang the lab.
     LIMIT_SECONDS = 600
-    # After a power cut the lock names a process that was. Puppet asks whether that is an agent, and gives up where
-    # another one that got its number ends in that moment.
-    STALE_LOCK = /Execution of 'ps .* -o comm=' returned 1/
+    # Puppet calls ps twice about the process that has the lock, and gives up if that ends meanwhile. It may be a
+    # watcher's run, or after a power cut any process that got the same number.
+    STALE_LOCK = /Execution of 'ps .* -o (comm|args)=' returned 1/
     LIMIT = %W[timeout --kill-after=10 #{LIMIT_SECONDS}].freeze
     ARGUMENTS = %w[agent -t --color=false].freeze
     # Waits for a run that the member's watcher has started.
