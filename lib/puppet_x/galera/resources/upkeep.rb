@@ -133,7 +133,7 @@ module PuppetX
         return unless seen['installed'] && !chosen.recorded?
 
         file = places['config_file'] or return
-        if File.exist?(file)
+        if File.file?(file)
           Change.new("recorded the sizes that #{file} and the gcache have") { chosen.recover(file) }
         elsif new_machine?
           Change.new('chose the sizes of buffer pool, redo log and gcache') do

@@ -14,7 +14,7 @@ module PuppetX
         # +config_file+: the plan's option file, which need not exist.
         def initialize(server, config_file)
           @server = server
-          @text = File.exist?(config_file) ? File.binread(config_file) : ''
+          @text = File.file?(config_file) ? File.binread(config_file) : ''
         end
 
         # Whether the plan's file must leave the address to the site. Once a server listens on all addresses, clients
