@@ -60,8 +60,8 @@ class OperatorHost
   end
 
   # [exit code, standard output, standard error]
-  def run(*words, **options)
-    out, err, status = Open3.capture3(*command(*words), **options)
+  def run(*words, environment: {}, **options)
+    out, err, status = Open3.capture3(environment, *command(*words), **options)
     [status.exitstatus, out.force_encoding(Encoding::UTF_8), err.force_encoding(Encoding::UTF_8)]
   end
 end
