@@ -39,7 +39,7 @@ module PuppetX
 
       # Why a server with this option file of the plan could not join, or nil. Incremental transfers are blocked, too.
       def obstacle(file)
-        return unless file && File.exist?(file) && File.binread(file).match?(BLOCKED)
+        return unless file && File.file?(file) && File.binread(file).match?(BLOCKED)
 
         'it could not join, because state transfers are encrypted and stunnel is not installed'
       end
