@@ -116,3 +116,26 @@ tests:
     - { at: 50s, expect: $grants == 2 and !is_armed() }
     - resources: { db1: { Galera_observe: { data: { <<: *stopped, unreachable: [] } } } }
     - { at: 53s, expect: is_armed() }
+
+  a start that another server has prevented is repeated in the same run when that has stopped:
+    - *formed
+    - *split
+    - *waits
+    - &answered
+      resources:
+        db1:
+          Galera_observe: { data: &alone { <<: *stopped, unreachable: [], not_listening: [] } }
+          Galera_bootstrap: { data: { started: false, grant: $resource.grant, answering: [10.0.0.2] } }
+        db2: { Galera_observe: { data: { <<: *two, running: false, cluster_status: ~, sql: none } } }
+    - { at: 50s, expect: $grants == 2 and !is_armed() }
+    - resources: { db1: { Galera_observe: { data: { <<: *alone, not_listening: [10.0.0.2] } } } }
+    - { at: 53s, expect: is_armed() }
+
+  a member whose start another server has prevented does not try again while that may still run:
+    - *formed
+    - *split
+    - *waits
+    - *answered
+    - { at: 50s, expect: $grants == 2 and !is_armed() }
+    - resources: { db1: { Galera_observe: { data: { <<: *alone, unreachable: [10.0.0.2] } } } }
+    - { at: 90s, expect: $grants == 2 and !is_armed() }

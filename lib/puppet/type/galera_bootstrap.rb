@@ -25,6 +25,7 @@ Puppet::Type.newtype(:galera_bootstrap) do
     | `grant` | id of the grant |
     | `started` | whether this grant has, or may have, started a cluster, now or in an earlier run |
     | `reason` | why it was refused, why the start failed, or what the server is waiting for; else undef |
+    | `answering` | those of `peers` at which a server answers, if it was refused for that reason; else undef |
     | `synced` | whether the node was Primary and Synced before `watch` was over |
     | `cluster_status`, `local_state`, `cluster_size`, `state_uuid` | of the running server; else undef |
     | `beginning` | identifies the data with which the cluster began, if that was an unchanged snapshot: the same text on all members with the same data; else undef |

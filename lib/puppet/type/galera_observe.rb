@@ -61,6 +61,7 @@ Puppet::Type.newtype(:galera_observe) do
     | `fence_unchecked` | whether the last start in this boot could not check if a replica was promoted |
     | `companions` | Galera's names of the members of the last Primary component, this node first; or undef |
     | `unreachable` | those of `peers` that this node cannot reach; empty while the server is Primary or receives a state transfer |
+    | `not_listening` | those of `peers` whose machine refuses the connection; empty in the same cases |
     | `connected` | whether the server has a connection to another member |
     | `spared` | whether `hold` has left the server running because of a state transfer |
     | `snapshot` | SHA-256 of the snapshot installed by `db_snapshot_install`, or undef |

@@ -134,19 +134,29 @@ Lab::Scenario.define 'frozen-in-outage', 'one hangs while the others go down: no
   with_ledger do |ledger|
     frozen = member(3)
     others = [member(1), member(2)]
+    refusal = "refused: #{frozen.address} answers on port 4567"
     signal_database(frozen, 'STOP')
     begin
       wait_for_size(member(1), 2)
       stop_one_after_another(ledger, others)
       boot(*others)
       # The cluster skips a member outside its last component after a delay, which may outlast the first runs.
-      refusal = "#{frozen.address} answers on port 4567"
       refused = 3.times.any? { run_in_vain(*others).any? { |run| run.output.include?(refusal) } }
       expect refused, "no run says that #{refusal}"
     ensure
       signal_database(frozen, 'CONT')
     end
     wait_for_component(frozen, 'non-Primary') # for some seconds it believes what was so before
-    expect_back(ledger, restarts: 0..1)
+
+    # Its agent runs only after another refusal. The member with the grant must then try again in the same run.
+    late = nil
+    runs = Lab::Shell.in_parallel(others) do |machine|
+      run = Lab::AgentRun.new(machine, *lock_arguments)
+      run.call { |line| late ||= Thread.new { run_on([frozen]) } if line.include?(refusal) }
+    end
+    expect late, "no run says again that #{refusal}"
+    expect_ok keep(runs) + late.value
+    expect_whole(restarts: 0..1)
+    ledger.wait_for_rows(5)
   end
 end

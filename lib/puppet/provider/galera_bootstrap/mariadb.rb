@@ -48,7 +48,7 @@ Puppet::Type.type(:galera_bootstrap).provide(:mariadb) do
 
   def plan_data
     status = @outcome ? @outcome.status : PuppetX::Galera::Server::Status.new(sql: 'none')
-    { 'grant' => resource[:grant], 'started' => started?, 'reason' => reason,
+    { 'grant' => resource[:grant], 'started' => started?, 'reason' => reason, 'answering' => @answering,
       'synced' => status.synced?, 'cluster_status' => status.cluster_status, 'local_state' => status.local_state,
       'cluster_size' => status.cluster_size, 'state_uuid' => status.state_uuid, 'beginning' => @beginning }
   end
@@ -93,7 +93,8 @@ Puppet::Type.type(:galera_bootstrap).provide(:mariadb) do
     there = answers.select(&:somebody?)
     unknown = answers.reject(&:absent?).select { |answer| resource[:peers].include?(answer.address) }
     if !there.empty?
-      "#{there.map(&:address).join(', ')} answers on port #{resource[:port]}: a member is already running"
+      @answering = there.map(&:address)
+      "#{@answering.join(', ')} answers on port #{resource[:port]}: a member is already running"
     elsif !unknown.empty?
       "cannot check whether a member is running at #{unknown.join(', ')}; make that address reachable from this node " \
         "or, if its machine is gone for good, run 'puppet galera exclude CLUSTER MEMBER --forget'"

@@ -39,7 +39,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
     warn_of_running_settings if synced?
     file = places['config_file']
     seen.merge('run' => PuppetX::Plan::RunId.of(resource.catalog), **failure, 'local_writes' => local_writes,
-               'unreachable' => unreachable, **connections, 'self_signed' => self_signed,
+               **peers, **connections, 'self_signed' => self_signed,
                'datadir' => datadir.path, 'error_log' => server.error_log,
                'emergency' => PuppetX::Galera::Emergency::Record.new(state).read,
                **own_settings(file), **duties, **places, 'restart_refusal' => restart_refusal(file),
@@ -105,10 +105,12 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
       'nobody_reached' => PuppetX::Galera::StartWatch.nobody_reached?(ended) }
   end
 
-  def unreachable
-    return [] if resource[:peers].empty? || seen['cluster_status'] == 'Primary' || being_sent_data?
+  def peers
+    if resource[:peers].empty? || seen['cluster_status'] == 'Primary' || being_sent_data?
+      return { 'unreachable' => [], 'not_listening' => [] }
+    end
 
-    PuppetX::Galera::PeerProbe.new(PuppetX::Plan::RunId.of(resource.catalog)).unreachable(resource[:peers])
+    PuppetX::Galera::PeerProbe.new(PuppetX::Plan::RunId.of(resource.catalog)).observe(resource[:peers])
   end
 
   def restart_refusal(file)

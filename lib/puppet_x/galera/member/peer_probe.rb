@@ -22,11 +22,13 @@ module PuppetX
         @port = port
       end
 
-      def unreachable(addresses)
+      # The fields of Galera_observe that concern other members.
+      def observe(addresses)
         answers = Reach.ask(addresses, @port, patience: TIMEOUT)
         found = answers.select { |answer| UNREACHABLE.include?(answer.found) }.map(&:address)
         record(found.map { |address| address.delete('[]') })
-        found
+        closed = answers.select { |answer| answer.found == :nobody }.map(&:address)
+        { 'unreachable' => found, 'not_listening' => closed }
       end
 
       private
