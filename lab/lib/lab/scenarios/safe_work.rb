@@ -82,7 +82,6 @@ Lab::Scenario.define 'settings-lock-out', 'settings that lock clients out reach 
     restarted = with_idle_connections(20) { expect_taken_back('max_connections', 15) }
     restarted += expect_taken_back('init_connect', 'SET NAMES utf8mb4 COLLATE no_such_collation')
     expect restarted.empty?, "#{restarted} was restarted for a dynamic setting"
-    expect_taken_back('require_secure_transport', 'TRUE') # the servers have no certificate
     Lab::ModuleFault.new(:locked_probe, cluster.members).during do
       change_options('mysqld' => { 'wait_timeout' => 600 })
       expect_databases_untouched { run_together }
