@@ -173,6 +173,11 @@ Puppet::Type.newtype(:galera_observe) do
     desc 'Whether to find out `restart_refusal`, which runs mariadbd twice.'
   end
 
+  newparam(:arbitrator) do
+    desc 'Whether the service runs garbd. A database server on this node is then not the cluster\'s: it gets no upkeep,
+      and `self_signed` and `local_writes` are undef.'
+  end
+
   newparam(:stop_timeout) do
     desc 'With `hold => true`: the number of seconds without progress after which mariadbd is killed.'
     defaultto 60

@@ -38,8 +38,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
 
     warn_of_running_settings if synced?
     file = places['config_file']
-    seen.merge('run' => PuppetX::Plan::RunId.of(resource.catalog), **failure, 'local_writes' => local_writes,
-               **peers, **connections, 'self_signed' => self_signed,
+    seen.merge('run' => PuppetX::Plan::RunId.of(resource.catalog), **failure, **peers, **connections, **preparations,
                'datadir' => datadir.path, 'error_log' => server.error_log,
                'emergency' => PuppetX::Galera::Emergency::Record.new(state).read,
                **own_settings(file), **duties, **places, 'restart_refusal' => restart_refusal(file),
@@ -51,6 +50,8 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
   # The Upkeep::Change that this property needs, or nil. If the member cannot be observed, it gets no further change,
   # and `plan_data` raises the error.
   def pending(property)
+    return if resource[:arbitrator] && !%i[retries emergency].include?(property)
+
     send("pending_#{property}") unless @error
   rescue StandardError => e
     @error = e
@@ -136,6 +137,11 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
   rescue Puppet::Error => e
     Puppet.info("#{resource.ref}: cannot read the accounts, so their file decides: #{e.message}")
     accounts_lost?(false)
+  end
+
+  # The fields by which the plan decides to change the database server.
+  def preparations
+    resource[:arbitrator] ? {} : { 'local_writes' => local_writes, 'self_signed' => self_signed }
   end
 
   def local_writes
