@@ -91,6 +91,25 @@ tests:
           - "!needs_restart() and !$acting and !$tuning"
     - expect: $turn.number == 0
 
+  a server that becomes a donor just before it is to apply a setting applies it later in the run, without a restart:
+    - *formed
+    - { run: db1, set: { override_options: *dynamic }, resources: { File: changed, Galera_settings: *checked } }
+    - resources: *quiet
+      expect: { 'galera::host[db1]': $tuning.applies }
+    - resources: { Galera_settings: &postponed { data: { applied: false, postponed: true } } }
+    - { resources: *applies, expect: *has_dynamic }
+    - expect: $turn.number == 0
+
+  the same holds if it becomes a donor while the file is written:
+    - *formed
+    - { run: db1, set: { override_options: *dynamic }, resources: { File: changed, Galera_settings: *checked } }
+    - resources: *quiet
+    - resources: { Galera_settings: *applied }
+      expect: { 'galera::host[db1]': is_in('writing') }
+    - resources: { File: changed, Galera_settings: *postponed }
+    - { resources: *applies, expect: *has_dynamic }
+    - expect: $turn.number == 0
+
   nothing is written before the check, and the change counts only when the file is written:
     - *formed
     - run: db1

@@ -17,6 +17,7 @@ Puppet::Type.newtype(:galera_settings) do
     | key | value |
     | --- | --- |
     | `applied` | whether a Synced server now has all of `changed` except `pending` |
+    | `postponed` | whether `apply` had no effect, because the server is not Synced or refuses the settings |
     | `pending` | the keys that need a start, and `wsrep_provider_options` if `provider_options` do |
     | `has_file` | whether the option file exists |
     | `lockout` | why clients were refused, if `probe` has failed |

@@ -172,6 +172,7 @@ RSpec.describe 'galera_settings' do
     results = [tune('wait_timeout = 7', noop: true), tune('wait_timeout = 7', apply: false)]
     server.state = 'Donor/Desynced'
     expect(results << tune('wait_timeout = 7')).to all(include('applied' => false, 'failed' => false))
+    expect(results.map { |result| result['postponed'] }).to match([be_falsey, be_falsey, true])
     expect(server.statements).to be_empty
   end
 

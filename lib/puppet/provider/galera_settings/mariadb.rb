@@ -48,8 +48,8 @@ Puppet::Type.type(:galera_settings).provide(:mariadb) do
 
   def plan_data
     applied = !@change.nil? && !@change.due?
-    { 'applied' => applied, 'pending' => applied ? @change.pending : [], 'has_file' => File.file?(file) }
-      .merge(@reverted || {})
+    { 'applied' => applied, 'pending' => applied ? @change.pending : [], 'has_file' => File.file?(file),
+      'postponed' => resource.apply? && @change.nil? }.merge(@reverted || {})
   end
 
   private
