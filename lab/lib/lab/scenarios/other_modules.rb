@@ -87,6 +87,15 @@ module Lab
       machine.write(MY_CNF, format(OLD_MY_CNF, addresses: addresses, own: machine.address))
     end
 
+    # By systemd's messages, since these servers log to a file.
+    def expect_two_restarts_each
+      starts = -> { cluster.members.map { |machine| server_journal(machine).scan('Started mariadb.service').size } }
+      before = starts.call
+      yield
+      restarts = starts.call.zip(before).map { |now, earlier| now - earlier }
+      expect restarts.all?(2), "the members have restarted #{restarts.join(', ')} times"
+    end
+
     # Root has a password, and the application's account works.
     def expect_accounts
       cluster.members.each do |machine|
@@ -142,7 +151,10 @@ Lab::Scenario.define 'from-puppet-galera', 'a cluster made by puppet-galera is t
   with_root_password_of_lab do
     cluster_of_puppet_galera
     keep_ledger do |ledger|
-      expect_databases_untouched { follow(other_modules, Lab::Scenario::FROM_GALERA) }
+      expect_two_restarts_each do
+        follow(other_modules, Lab::Scenario::FROM_GALERA)
+        run_until_settled
+      end
       add_health_check
       expect_databases_untouched { expect_ok run_together }
       expect_health(member(1), '200 OK')
