@@ -132,7 +132,10 @@ class WatchedServer
 
   # As systemd does after a crash: the next watcher finds the files in /run.
   def kill_and_restart_watcher
-    Process.kill('KILL', @watcher) && Process.wait(@watcher)
+    Process.kill('KILL', @watcher)
+    # An endless wait would keep the disk frozen, and block every `sync` on this host.
+    raise 'the killed watcher does not end; a thread may wait for the disk' unless Process.detach(@watcher).join(10)
+
     start_watcher(address)
   end
 
