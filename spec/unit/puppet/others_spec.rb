@@ -63,7 +63,8 @@ RSpec.describe 'The type galera_bootstrap' do
   it 'is refused if a server answers at a guessed address' do
     bootstrap(:somebody, mark: '?')
     expect(unit).not_to have_received(:start)
-    expect(@act.plan_data).to include('started' => false, 'answering' => ['db3'], 'reason' => /\Adb3 answers on/)
+    expect(@act.plan_data).to include('started' => false, 'answering' => ['db3'],
+                                      'reason' => /\Adb3 answers on port 4567/)
   end
 
   it 'starts a member that has no others' do

@@ -156,6 +156,7 @@ Lab::Scenario.define 'frozen-in-outage', 'one hangs while the others go down: no
     end
     expect late, "no run says again that #{refusal}"
     expect_ok keep(runs) + late.value
+    expect_told
     expect_whole(restarts: 0..1)
     ledger.wait_for_rows(5)
   end
