@@ -50,7 +50,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
   # The Upkeep::Change that this property needs, or nil. If the member cannot be observed, it gets no further change,
   # and `plan_data` raises the error.
   def pending(property)
-    return if resource[:arbitrator] && !%i[retries emergency].include?(property)
+    return if resource[:arbitrator] && !PuppetX::Galera::Upkeep::OF_ARBITRATORS.include?(property)
 
     send("pending_#{property}") unless @error
   rescue StandardError => e

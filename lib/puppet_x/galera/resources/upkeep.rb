@@ -20,6 +20,9 @@ module PuppetX
     # The method `pending_NAME` returns the Change for the property NAME, or nil if none is needed. The provider
     # observes the member once, as `seen`; a change updates what it outdates there.
     module Upkeep
+      # The other properties would change a database server that only shares the machine with garbd.
+      OF_ARBITRATORS = %i[retries emergency].freeze
+
       # +message+: for Puppet's report, once the block has run.
       class Change
         attr_reader :message
