@@ -20,7 +20,7 @@ find_package(OpenSSL REQUIRED)
 plan_layer(watch
   SOURCES system/disk_space.cc system/galera_links.cc system/ip_address.cc system/keepalive.cc
           system/log.cc system/port_probe.cc system/server_socket.cc system/sync_probe.cc system/systemd.cc system/vital_signs.cc
-          system/process_state.cc system/transfer_port.cc
+          system/process_state.cc system/transfer_port.cc system/child_call.cc
           member/card.cc member/components.cc member/seen.cc member/server_state.cc member/status_files.cc
           meters/disk_meter.cc meters/gcache_meter.cc meters/long_work.cc meters/replication_meter.cc
           meters/isolation_meter.cc meters/lock_meter.cc meters/symptom_meter.cc

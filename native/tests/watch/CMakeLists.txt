@@ -15,7 +15,7 @@ plan_test(watch PARTS 4
           port_check_test.cc quarantine_test.cc
           galera_links_test.cc table_store_test.cc wait_exemption_test.cc
           provider_options_test.cc
-          gcache_syncer_test.cc
+          gcache_syncer_test.cc child_call_test.cc
   DEPENDS watch test_https)
 
 plan_test(failover SOURCES failover/episode_test.cc failover/server_timers_test.cc failover/process_state_test.cc DEPENDS watch)

@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/descriptor.h"
+#include "watch/system/child_call.h"
 #include "watch/system/log.h"
 
 namespace plan::watch {
@@ -23,9 +23,10 @@ std::error_code sync_when_due(const std::string& path, GcacheSchedule& schedule)
   if (::stat(path.c_str(), &status) != 0) return {errno, std::generic_category()};
   const auto modified = std::chrono::seconds(status.st_mtim.tv_sec) + std::chrono::nanoseconds(status.st_mtim.tv_nsec);
   if (!schedule.is_due(modified, std::chrono::steady_clock::now())) return {};
-  const Descriptor file(::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC));
-  if (file.valid() && ::fdatasync(file.get()) == 0) return {};
-  return {errno, std::generic_category()};
+  return call_in_child([&] {
+    const int file = ::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
+    return file >= 0 && ::fdatasync(file) == 0;
+  });
 }
 
 }  // namespace

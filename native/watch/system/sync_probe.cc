@@ -1,7 +1,6 @@
 #include "watch/system/sync_probe.h"
 
 #include <array>
-#include <cerrno>
 #include <system_error>
 #include <thread>
 #include <utility>
@@ -10,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/descriptor.h"
+#include "watch/system/child_call.h"
 
 namespace plan::watch {
 namespace {
@@ -18,11 +17,11 @@ namespace {
 Status touch_and_sync(const std::vector<std::string>& directories) {
   constexpr std::array<timespec, 2> kAccessTimeOnly{{{0, UTIME_NOW}, {0, UTIME_OMIT}}};
   for (const std::string& path : directories) {
-    const Descriptor directory(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (!directory.valid() || ::futimens(directory.get(), kAccessTimeOnly.data()) != 0 ||
-        ::fsync(directory.get()) != 0) {
-      return Error{"disk.sync", path + ": " + std::generic_category().message(errno)};
-    }
+    const std::error_code error = call_in_child([&] {
+      const int directory = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+      return directory >= 0 && ::futimens(directory, kAccessTimeOnly.data()) == 0 && ::fsync(directory) == 0;
+    });
+    if (error) return Error{"disk.sync", path + ": " + error.message()};
   }
   return Done{};
 }

@@ -7,6 +7,7 @@ module Lab
   class SlowDisk
     CONTROLLER = '/sys/fs/cgroup/blkio'
     POLL = 0.05
+    UNITS = '{mariadb.service,galera-agent-run.service,galera-watch.service,run-*}'
 
     def self.during(machines, program:, bytes_per_second:)
       disks = []
@@ -48,7 +49,7 @@ module Lab
 
     def processes(program)
       machine = File.join(Cgroup.hierarchies.last, Settings.prefix, @machine.name)
-      lists = Dir.glob("#{machine}/{,*/}system.slice/{mariadb.service,galera-agent-run.service,run-*}/cgroup.procs")
+      lists = Dir.glob("#{machine}/{,*/}system.slice/#{UNITS}/cgroup.procs")
       pids = lists.flat_map { |list| File.read(list).split } - members
       pids.select { |pid| File.read("/proc/#{pid}/comm").chomp == program }
     rescue Errno::ENOENT, Errno::ESRCH, Errno::ENODEV

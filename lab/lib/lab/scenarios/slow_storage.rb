@@ -160,3 +160,23 @@ Lab::Scenario.define 'slow-transfer', 'the status shows the progress of a state 
     expect_whole
   end
 end
+
+Lab::Scenario.define 'hung-watcher-killed', 'systemd replaces a watcher that is killed while its sync hangs' do
+  formed_cluster(Lab::Scenario::WATCHED)
+  machine = member(1)
+  main_pid = -> { machine.run('systemctl', 'show', '--value', '--property=MainPID', 'galera-watch').to_i }
+  waiting = -> { machine.try('pgrep', '--exact', '--runstates', 'D', '--older', '3', 'galera-watch').out.split }
+  await_status(/\A\S+ healthy/)
+  Lab::SlowDisk.during([machine], program: 'galera-watch', bytes_per_second: 1) do
+    Lab::Shell.wait_until("the watcher's sync to hang", seconds: 30, every: 1) do
+      as_root(member(2), 'FLUSH PRIVILEGES') # reaches the gcache, and needs no table that the watcher would record
+      waiting.call.any?
+    end
+    hung = waiting.call
+    killed = main_pid.call
+    machine.run('kill', '-KILL', killed.to_s)
+    Lab::Shell.wait_until('a new watcher', seconds: 30, every: 1) { ![0, killed].include?(main_pid.call) }
+    expect waiting.call.intersect?(hung), 'the sync has ended, so the new watcher shows nothing'
+  end
+  await_status(/\A\S+ healthy/)
+end
