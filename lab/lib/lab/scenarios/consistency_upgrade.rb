@@ -78,6 +78,7 @@ Lab::Scenario.define 'defaults-from-0.8.0', 'under writes and failing DDL, witho
       end
       note "#{failed} statements have failed meanwhile"
     end
+    expect_ok run_agent(member(3)) # a run may have reported it as not Synced, and a comparison would leave it out
     note planned('compare')
     expect full_transfers == transfers, 'a member has taken a full transfer'
   end
