@@ -50,3 +50,18 @@ tests:
       expect:
         galera::arbitrator[garb]: $here.busy == true
         galera::host[db1]: $here.busy == undef
+
+  it accepts both modes of replication for as long as a server does:
+    - run: [db1, db2, garb]
+      event: install_complete
+      resources:
+        Galera_observe: { data: { <<: *running, replication: both } }
+        garb: { Galera_observe: { data: { <<: *running, cluster_status: ~, local_state: ~ } } }
+      expect: &waits
+        galera::host[db1]: $the_replication == 'tls'
+        galera::arbitrator[garb]: $the_replication == 'both'
+    - { run: db1, resources: { db1: { Galera_observe: { data: *running } } }, expect: *waits }
+    - run: db2
+      resources: { db2: { Galera_observe: { data: *running } } }
+      expect:
+        galera::arbitrator[garb]: $the_replication == 'tls'

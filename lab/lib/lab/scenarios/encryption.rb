@@ -164,10 +164,11 @@ module Lab
     end
     declare.call({ 'replication_tls' => false })
     2.times { expect_ok run_together }
-    keep_ledger(data) do
+    keep_ledger(data) do |ledger|
       declare.call({})
       await_status(/\A\S+ degraded/)
       await_status(*Scenario::ENCRYPTED)
+      expect ledger.longest_gap < 20, "the writes have stopped: #{ledger}"
     end
     expect_component(3, *data)
     expect options_of_provider.values.first(2) == [{ 'ssl' => true }] * 2, "they talk as #{options_of_provider}"
