@@ -81,12 +81,23 @@ module Lab
       donor.run('sed', '-i', HOLD_DONOR, '/usr/bin/wsrep_sst_rsync')
       joiner.run('sh', '-c', 'systemctl stop mariadb && rm /var/lib/mysql/grastate.dat')
       joiner.run('systemctl', 'start', '--no-block', Settings::MARIADB_UNIT)
-      listing = ['/usr/local/lib/galera/sst/rsync', "rsync://#{joiner.address}:4444/rsync_sst/"]
-      Shell.wait_until('the joiner to listen', seconds: 90, every: 1) { guest.try('rsync', listing.last[/.*4444/]).ok? }
-      refusal = guest.try(*listing).err
-      expect refusal.include?('auth failed'), "the joiner does not refuse a removed member: #{refusal}"
+      expect_key_and_password_to_be_needed(guest, joiner)
       donor.run('rm', '/etc/lab-hold')
       joiner.run('timeout', '180', 'systemctl', 'start', Settings::MARIADB_UNIT)
+    end
+
+    # stunnel checks the key. With a member's key, the guest gets as far as rsync, which asks for the password.
+    def expect_key_and_password_to_be_needed(guest, joiner)
+      borrowed = '/root/borrowed.pem'
+      guest.write(borrowed, joiner.run('cat', "#{TLS}/member.pem"))
+      list = lambda do |key, path = ''|
+        guest.try('env', "RSYNC_CONNECT_PROG=openssl s_client -quiet -cert #{key} -connect %H:4444",
+                  '/usr/local/lib/galera/sst/rsync', "rsync://#{joiner.address}:4444/#{path}")
+      end
+      Shell.wait_until('the joiner to listen', seconds: 90, every: 1) { list.call(borrowed).ok? }
+      expect !list.call("#{TLS}/member.pem").ok?, 'the joiner accepts the key of a removed member'
+      refusal = list.call(borrowed, 'rsync_sst/').err
+      expect refusal.include?('auth failed'), "the joiner does not refuse a removed member: #{refusal}"
     end
 
     # db3 leaves with its Puppet certificate, after it has learnt of the new authority.
