@@ -20,7 +20,9 @@ if(PLAN_TESTS AND Ruby_EXECUTABLE)
                       OUTPUT_VARIABLE sanitizer OUTPUT_STRIP_TRAILING_WHITESPACE)
     endif()
     # Ruby gives each thread its own signal stack, and ASan aborts when it tries to unmap that at the thread's end.
+    # Ruby 4.0 starts a thread after a fork, and TSan objects to the order in which it takes its own locks.
+    set(tsan_options ignore_noninstrumented_modules=1:die_after_fork=0)
     set_tests_properties(agent.binding PROPERTIES
-      ENVIRONMENT "LD_PRELOAD=${sanitizer};ASAN_OPTIONS=detect_leaks=0:use_sigaltstack=0")
+      ENVIRONMENT "LD_PRELOAD=${sanitizer};ASAN_OPTIONS=detect_leaks=0:use_sigaltstack=0;TSAN_OPTIONS=${tsan_options}")
   endif()
 endif()
