@@ -12,6 +12,8 @@ module Lab
                              'member_parameters' => { 'drain_command' => HOOK, 'undrain_command' => HOOK }).freeze
     # Until Galera or the watcher notices, three checks, and a busy host
     CUT_SECONDS = 20
+    # What the client says instead of "Lost connection", since servers offer TLS by default
+    CUT_WITH_TLS = 'TLS/SSL error: unexpected eof'
 
     private
 
@@ -24,7 +26,10 @@ module Lab
         CREATE OR REPLACE USER #{BalancedClient::ACCOUNT}; GRANT ALL ON lb.* TO #{BalancedClient::ACCOUNT}
       SQL
       proxy = Haproxy.new(server.machine, cluster.members, log_dir)
-      proxy.keep { yield proxy }
+      proxy.keep do
+        await_status(/writer: db/) # until the first one is chosen, HAProxy may try a member that it has not checked
+        yield proxy
+      end
     end
 
     # Yields a session after these statements, and the member that has it.
@@ -72,7 +77,7 @@ module Lab
       session.puts('DO SLEEP(100);')
       expect session.wait_readable(CUT_SECONDS), "the session on #{machine.name} has not ended"
       answer = session.read
-      expect answer.include?('Lost connection'), "the session on #{machine.name} ended with: #{answer}"
+      expect answer.include?(CUT_WITH_TLS), "the session on #{machine.name} ended with: #{answer}"
       note format('its session ended after %<seconds>.1f s', seconds: Shell.now - began)
       client_session(client) { |_, other| expect other.name != machine.name, "#{machine.name} still gets clients" }
     end
