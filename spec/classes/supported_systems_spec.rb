@@ -7,6 +7,9 @@ require 'rspec-puppet-facts'
 RSpec.describe 'the catalogs of a cluster' do
   extend RspecPuppetFacts
   RSpec.configuration.default_facter_version = '4.10.0' # the newest that knows all of them
+  # FacterDB's own search for its files needs Ruby 3.1.
+  ENV['FACTERDB_SKIP_DEFAULTDB'] = 'yes'
+  ENV['FACTERDB_SEARCH_PATHS'] = File.expand_path('../../facts', $LOADED_FEATURES.grep(%r{/lib/facterdb\.rb\z}).first)
   metadata = File.join(MODULE_ROOT, 'metadata.json')
   supported = JSON.parse(File.read(metadata))['operatingsystem_support']
   nodes = {
