@@ -109,8 +109,10 @@ module Lab
       Shell.say "ALTER TABLE was not acknowledged: #{e.message}"
     end
 
+    # By default the query would wait until the member has finished that statement.
     def altering?(machine)
-      Status.query(machine, "SELECT id FROM information_schema.processlist WHERE info LIKE 'ALTER TABLE%'").to_s != ''
+      query = "SET wsrep_sync_wait = 0; SELECT id FROM information_schema.processlist WHERE info LIKE 'ALTER TABLE%'"
+      Status.query(machine, query).to_s != ''
     end
 
     def contents(machine)

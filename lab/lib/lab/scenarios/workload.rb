@@ -8,6 +8,8 @@ Lab::Scenario.define 'workload', 'conflicting transactions and DDL, a killed ser
     signal_database(member(2), 'KILL')
     workload.wait_for_rows(20)
     wait_until_whole
+    await_status(*Lab::Scenario::SETTLED)
+    expect_databases_untouched { expect_ok run_together } # the option file may still prefer the donor of that restart
     expect_second_run_changes_nothing
     cut(*cluster.members)
     boot(*cluster.members)
