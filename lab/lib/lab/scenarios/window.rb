@@ -18,7 +18,7 @@ module Lab
   Scenario.define 'window', 'restarts wait for the window and begin by themselves in it; a repair does not wait' do
     formed_cluster(Scenario::WATCHED)
     changed = Scenario::WATCHED.merge('extra_settings' => 'max_connections = 321')
-    keep_ledger do |ledger|
+    keep_ledger do
       self.class.spoilt = true
       declare_window(Time.now + 21_600, changed)
       runs = expect_databases_untouched { run_together }
@@ -28,7 +28,10 @@ module Lab
 
       planned('rebuild', member(3).certname, '--yes')
       await_status(/\A\S+ healthy/, /\A(?!.*db3[^\n]* waits with)/m, /db1.* waits with its restart/)
+    end
 
+    # A ledger of its own: the donor of the rebuild has stopped writes for as long as rsync took.
+    keep_ledger do |ledger|
       before = database_pids
       opens = Time.at(((Time.now.to_i / 60) + 2) * 60)
       declare_window(opens, changed)
