@@ -196,7 +196,7 @@ RSpec.describe 'the Hiera key galera::site' do
       end
 
       it 'refuses a second galera::site that hides it' do
-        node_data['galera::site'] = site.except('override_options')
+        node_data['galera::site'] = site.reject { |name, _| name == 'override_options' }
         site['override_options'] = protected
         expect_refusal_until_left_out
       end

@@ -31,6 +31,8 @@ RSpec.describe 'the module on a Puppet Server' do
     parts = %w[lib manifests types plans data files templates hiera.yaml metadata.json]
     FileUtils.cp_r(parts.map { |part| File.join(PlanHelper::MODULE_ROOT, part) }, "#{environment}/modules/galera")
     FileUtils.rm_rf("#{environment}/modules/galera/lib/puppet_x/galera/native")
+    # `puppet catalog compile` would resolve the facts, as only agents do. Beside MariaDB, these use the library.
+    FileUtils.rm(%w[galera galera_datadir].map { |fact| "#{environment}/modules/galera/lib/facter/#{fact}.rb" })
   end
 
   # Its standard output, and what it had loaded at its end.

@@ -24,6 +24,7 @@ RSpec.describe 'What a failed start wrote at once to the error log' do
     %i[galera_bootstrap galera_member galera_observe].each { |name| Puppet::Type.type(name).provider(:mariadb) }
     allow(PuppetX::Galera::Observation).to receive(:boot_id).and_return(boot_id)
     allow(PuppetX::Plan::RunId).to receive(:of).and_return('n')
+    allow(PuppetX::Galera::ServerProgram).to receive(:installed?).and_return(false) # whatever this machine has
     File.write(log, "[ERROR] of an earlier start\n")
     allow(unit).to receive(:start) do
       File.write(log, "[ERROR] unknown variable 'x'\n", mode: 'a')
