@@ -27,6 +27,7 @@ module Lab
 
     # Root's sessions also take the connection that is reserved for it.
     def while_full(machine, login)
+      expect_ok run_on([machine]) # after the run of the last restart, whose connections would leave free ones
       as_root(machine, 'SET GLOBAL max_connections = 12')
       machine.run('systemd-run', '--collect', 'sh', '-c',
                   "seq 30 | xargs -P 30 -I N mariadb #{login} -e 'DO SLEEP(600)'")
