@@ -35,10 +35,13 @@ module Lab
     def complaint_of_command
       overview = one_overview or return
       machine = @cluster.server.machine
-      code = machine.try(*machine.puppet, 'galera', 'status', Settings::CLUSTER).status
+      result = machine.try(*machine.puppet, 'galera', 'status', Settings::CLUSTER)
       later = one_overview or return
       codes = [overview, later].map { |one| EXIT_CODES.fetch(one['health'], NOT_HEALTHY) }
-      "`puppet galera status` ends with #{code} where the cluster is #{later['health']}" unless codes.include?(code)
+      return if codes.include?(result.status)
+
+      "`puppet galera status` ends with #{result.status} where the cluster is #{later['health']}:\n" \
+        "#{result.out}#{result.err}"
     end
 
     # The block restarts the orchestrator, which knows nothing of the watchers until each has called again.

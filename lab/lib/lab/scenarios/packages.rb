@@ -29,17 +29,19 @@ end
 
 Lab::Scenario.define 'debian-packages',
                      'the programs from Debian packages: a cluster forms, they are upgraded, and purged' do
+  # Patch releases of the module's own version, because `puppet galera` refuses an old orchestrator
+  first, second = %w[901 902].map { |patch| Lab::Release.find.version.sub(/\d+\z/, patch) }
   manual_runs
   fresh_cluster('orchestrator_parameters' => { 'manage_programs' => false })
   remove_orchestrator
-  install_packages('0.1.901')
+  install_packages(first)
   server.apply_own_catalog
   expect_ok run_together
   expect_whole
-  expect_running('0.1.901')
+  expect_running(first)
   keep_ledger do
-    expect_nothing_lost { install_packages('0.1.902') }
-    expect_running('0.1.902')
+    expect_nothing_lost { install_packages(second) }
+    expect_running(second)
     expect_second_run_changes_nothing
   end
   before = database_pids
