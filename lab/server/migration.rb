@@ -22,4 +22,6 @@ end
 
 $stdout.sync = true
 ActiveRecord::Base.establish_connection(adapter: 'mysql2', host: ARGV[0], username: 'pooled', database: 'pool')
-ActiveRecord::Migrator.new(:up, [SlowMigration.new('SlowMigration', 1)], ActiveRecord::SchemaMigration).migrate
+pool = ActiveRecord::Base.connection_pool
+migration = SlowMigration.new('SlowMigration', 1)
+ActiveRecord::Migrator.new(:up, [migration], pool.schema_migration, pool.internal_metadata).migrate
