@@ -77,9 +77,11 @@ module Lab
       all.each { |machine| machine.try('pkill', '-CONT', '-x', 'mariadbd') }
     end
 
+    # After a long pause the servers suspect each other, and still show their old view until the next one is agreed.
+    # A causal read waits for that.
     def wait_until_whole
       Shell.wait_until("the saved cluster #{@dir} to be whole", seconds: WHOLE_SECONDS, every: 0.2) do
-        Status.whole?(@machines)
+        @machines.all? { |one| Status.query(one, 'SET wsrep_sync_wait = 1; SELECT 1') } && Status.whole?(@machines)
       end
     end
   end
