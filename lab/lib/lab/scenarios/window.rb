@@ -18,7 +18,7 @@ module Lab
   Scenario.define 'window', 'restarts wait for the window and begin by themselves in it; a repair does not wait' do
     formed_cluster(Scenario::WATCHED)
     changed = Scenario::WATCHED.merge('extra_settings' => 'max_connections = 321')
-    keep_ledger do
+    keep_ledger do |ledger|
       self.class.spoilt = true
       declare_window(Time.now + 21_600, changed)
       runs = expect_databases_untouched { run_together }
@@ -26,7 +26,13 @@ module Lab
       expect_waiting_for(runs, 'permission to restart', 'the window for restarts is daily')
       await_status(/\A\S+ healthy/, *cluster.members.map { |one| /#{one.name}.* waits with its restart: the window/ })
 
-      planned('rebuild', member(3).certname, '--yes')
+      planned('rebuild', member(3).certname, '--yes', '--timeout', '0')
+      Shell.wait_until('db3 to leave', seconds: Scenario::PLANNED_SECONDS) do
+        Status.wsrep(member(1))&.fetch('wsrep_cluster_size') == 2
+      end
+      ledger.wait_for_rows(5)
+      expect_left_in_order(ledger)
+      await_end_of_work
       await_status(/\A\S+ healthy/, /\A(?!.*db3[^\n]* waits with)/m, /db1.* waits with its restart/)
     end
 
