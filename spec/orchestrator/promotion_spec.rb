@@ -27,6 +27,7 @@ RSpec.describe 'a cluster whose replica was promoted' do
 
     see([2, 3], {}, **down)
     expect(problems).to match([include('code' => 'cluster_down', 'text' => 'db4 was promoted')])
+    expect(cluster.members.overview.fetch('health')).to eq('down')
   end
 
   it 'is not stopped by a promotion that is older than its members, or that nobody can read any more' do
