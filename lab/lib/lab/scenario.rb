@@ -263,11 +263,13 @@ module Lab
       outcomes = expect_databases_untouched { run_together }
       codes = outcomes.to_h { |run| [run.name, run.code] }
       expect codes.values.all?(&:zero?), "exit codes are #{codes}, not all 0"
-      changes = outcomes.flat_map { |run| run.output.lines.grep(%r{Notice: /Stage}) }
+      changes = reported_changes(outcomes)
       expect changes.empty?, "changes were reported: #{changes.join}"
       expect_reports('unchanged')
       expect_whole
     end
+
+    def reported_changes(runs) = runs.flat_map { |run| run.output.lines.grep(%r{Notice: /Stage}) }
 
     # The last report of each member, as the report processor wrote it on the server, has this status.
     def expect_reports(status)

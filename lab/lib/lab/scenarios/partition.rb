@@ -47,8 +47,8 @@ module Lab
       end
     end
 
-    def wait_for_size(machine, size)
-      Shell.wait_until("#{machine.name} to see a cluster of #{size}", seconds: NOTICED_SECONDS) do
+    def wait_for_size(machine, size, seconds: NOTICED_SECONDS)
+      Shell.wait_until("#{machine.name} to see a cluster of #{size}", seconds:) do
         Status.wsrep(machine)&.fetch('wsrep_cluster_size', nil) == size
       end
     end

@@ -27,9 +27,7 @@ module Lab
       await_status(/\A\S+ healthy/, *cluster.members.map { |one| /#{one.name}.* waits with its restart: the window/ })
 
       planned('rebuild', member(3).certname, '--yes', '--timeout', '0')
-      Shell.wait_until('db3 to leave', seconds: Scenario::PLANNED_SECONDS) do
-        Status.wsrep(member(1))&.fetch('wsrep_cluster_size') == 2
-      end
+      wait_for_size(member(1), 2, seconds: Scenario::PLANNED_SECONDS)
       ledger.wait_for_rows(5)
       expect_left_in_order(ledger)
       await_end_of_work

@@ -11,7 +11,7 @@ module Lab
       before = other_lines.call
       runs = expect_databases_untouched { run_together }
       expect_ok runs
-      changes = runs.flat_map { |run| run.output.lines.grep(%r{Notice: /Stage}) }.grep_v(/File\[#{PLAN_OPTION_FILE}/o)
+      changes = reported_changes(runs).grep_v(/File\[#{PLAN_OPTION_FILE}/o)
       expect changes.empty?, "changes were reported: #{changes.join}"
       expect other_lines.call == before, 'an option file has changed in more than its donors'
     end
