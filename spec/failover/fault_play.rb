@@ -99,23 +99,19 @@ module Failover
       server.set('gmcast.isolate', 0)
     end
 
-    # The donor's script waits for the lock on its tables, so that the watchers see a view with a joiner.
+    # The donor cannot connect to the joiner's rsync meanwhile, so that the watchers see a view with a joiner.
     def during_transfer_to(joiner, from:)
       joiner.stop(:TERM)
       File.delete(joiner.data('grastate.dat'))
-      session = from.connect
-      session.query('CREATE TABLE IF NOT EXISTS shop.locked (id INT PRIMARY KEY)')
-      session.query('SET wsrep_on = OFF')
-      session.query('LOCK TABLES shop.locked WRITE')
-      sleep Cluster::RESTART_SECONDS
-      joiner.start(cluster.address_for(joiner), "--wsrep-sst-donor=#{from.name},")
-      await('a donor') { from.status['local_state_comment'] == 'Donor/Desynced' }
-      cluster.let_watchers_settle
-      await_commit
-      @client.take_stall
-      yield
-    ensure
-      session&.close
+      cluster.filtered([[joiner, from]], 'tcp dport 4444 drop') do
+        sleep Cluster::RESTART_SECONDS
+        joiner.start(cluster.address_for(joiner), "--wsrep-sst-donor=#{from.name},")
+        await('a donor') { from.status['local_state_comment'] == 'Donor/Desynced' }
+        cluster.let_watchers_settle
+        await_commit
+        @client.take_stall
+        yield
+      end
     end
 
     # Galera alone would gather only after five seconds, so there the wait ends at the same moment without it.
