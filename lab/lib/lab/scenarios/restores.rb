@@ -210,7 +210,9 @@ Lab::Scenario.define 'restore-power-cuts', 'a power cut of all members in each p
     cluster.members.each { |machine| machine.run('rm', '-f', '/var/lib/mysql/galera-snapshot') }
     at_the_moment(-> { phase_reached?(phase) }, -> { cut(*cluster.members) }) do
       planned('restore', *options)
-      Lab::Shell.wait_until("the phase '#{phase}'", seconds: 120) { cluster.members.none?(&:running?) }
+      Lab::Shell.wait_until("the phase '#{phase}'", seconds: Lab::Scenario::PLANNED_SECONDS) do
+        cluster.members.none?(&:running?)
+      end
     end
     note "that was in the phase '#{phase}'"
     boot(*cluster.members)
