@@ -287,7 +287,8 @@ Result<std::vector<engine::ResourceResult>> read_results(std::string_view text, 
                        .skipped = reader.flag("skipped"),
                        .noop = reader.flag("noop"),
                        .messages = reader.texts("messages"),
-                       .data = reader.value("data", &resolver)});
+                       .data = reader.value("data", &resolver),
+                       .forget = reader.flag("forget")});
     if (reader.error()) return *reader.error();
   }
   return results;

@@ -18,7 +18,7 @@ namespace plan::agent {
 [[nodiscard]] Result<RunnerSettings> read_settings(std::string_view text);
 // {"changed": [reference, …], "failed": […], "skipped": […]}
 [[nodiscard]] Result<engine::CatalogDone> read_catalog_done(std::string_view text);
-// [{"reference": "File[/x]", "changed": true, "failed", "skipped", "noop", "messages": […], "data": …}, …]
+// [{"reference": "File[/x]", "changed": true, "failed", "skipped", "noop", "messages": […], "data": …, "forget"}, …]
 [[nodiscard]] Result<std::vector<engine::ResourceResult>> read_results(std::string_view text,
                                                                        const values::NameResolver& resolver);
 // One value; no text at all is undef.

@@ -72,6 +72,7 @@ struct ResourceResult {
   bool changed = false, failed = false, skipped = false, noop = false;
   std::vector<std::string> messages = {};
   values::Value data = {};         // what the provider returned, or undef
+  bool forget = false;             // it is applied only once, so it leaves Engine::desired
 };
 struct BatchSynced {
   std::uint64_t batch = 0;

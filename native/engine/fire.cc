@@ -272,8 +272,8 @@ class Body final : public ReadOnlyView {
     else state_.dead_letter(process_, why, effect.process->code->places[effect.slot].name, effect.value);
   }
 
-  // The newest desired state of a resource, by type and title; an act (a hidden type of its own kind) is as well, the
-  // shell knows which types are acts.
+  // The newest desired state of a resource, by type and title. Only the agent knows which types are applied once; it
+  // says so in their results.
   void remember(const Value& resource) {
     const values::ResourceObject& wanted = resource.as_resource();
     std::erase_if(state_.desired, [&](const Value& known) {

@@ -73,6 +73,12 @@ void Engine::State::take(const BatchSynced& input) {
   Process* process = found->process < processes.size() ? processes[found->process].get() : nullptr;
   unsynced.erase(found);
   changed = true;
+  for (const ResourceResult& result : input.results) {
+    if (!result.forget) continue;
+    std::erase_if(desired, [&](const Value& known) {
+      return known.as_resource().type + '[' + known.as_resource().title + ']' == result.reference;
+    });
+  }
   if (!process || process->ended) return;
   for (const ResourceResult& result : input.results) {
     values::HashBuilder token;

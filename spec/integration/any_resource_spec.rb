@@ -27,6 +27,17 @@ RSpec.describe 'a resource of any type that a plan asks for' do
     resource('File', path('d'), { 'ensure' => 'directory', 'recurse' => true, 'purge' => true }.merge(more))
   end
 
+  it 'is forgotten if it is applied once, unless later runs need to know of it' do
+    %i[spec_once spec_start spec_maker].each do |name|
+      newtype(name) { newparam(:name) }.define_singleton_method(:plan_act?) { true }
+    end
+    Puppet::Type.type(:spec_maker).define_singleton_method(:plan_needs) { |_parameters| {} }
+    acts = %w[Spec_once Notify Spec_start Spec_maker].map { |type| resource(type, 'x') }
+    FakeSession.prepare(script: [batch(1, *acts, file('kept', 'kept'))])
+    told = apply("demo::host { 'm': acts_by => ['Spec_start'] }").session.told(:synced).first[2]
+    expect(told.map { |result| result['forget'] }).to eq([true, true, false, false, false])
+  end
+
   describe 'a folder with all that is in it' do
     before { tree('d/old', 'd/sub/older', 'd/kept') }
 

@@ -375,6 +375,21 @@ TEST(Fire, ResourcesAreOneBatchPerFiring) {
   EXPECT_THAT(actor.engine().desired(), SizeIs(2));
 }
 
+TEST(Fire, ForgetsAResourceWhoseResultSaysSo) {
+  Actor actor(R"(plan t {
+    action a { _ <- start
+      File.new { title => '/x' } -> resources_to_sync
+      Notify.new { title => '/x' } -> resources_to_sync }
+  })");
+  const Effects effects = actor.start();
+  ASSERT_THAT(effects.batches, SizeIs(1));
+  const ResourceResult file{.reference = "File[/x]"}, notify{.reference = "Notify[/x]", .forget = true};
+  actor.step(BatchSynced{effects.batches[0].id, {file, notify}});
+  const auto desired = actor.engine().desired();
+  ASSERT_THAT(desired, SizeIs(1));
+  EXPECT_EQ(desired[0].as_resource().type, "File");
+}
+
 TEST(Fire, WantsAnEventOnlyWhileAnActionWouldTakeIt) {
   Actor actor(R"(plan t {
     Boolean $installed = false

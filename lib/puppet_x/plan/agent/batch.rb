@@ -12,7 +12,7 @@ module PuppetX
     # Puppet evaluates and reports them, with all that they generate; this class makes them and reads their results.
     class Batch
       # A resource that the plan asked for. +reference+ as the plan names it, +resource+ nil when it could not be made.
-      Entry = Struct.new(:reference, :parameters, :resource, :relations, :error, keyword_init: true) do
+      Entry = Struct.new(:type, :reference, :parameters, :resource, :relations, :error, keyword_init: true) do
         def fail(message)
           self.error ||= message
         end
@@ -27,6 +27,12 @@ module PuppetX
         resource = Puppet::Resource.new(klass, title, parameters: parameters)
         hide(resource)
         klass.new(resource).tap { |made| made.define_singleton_method(:isomorphic?) { false } }
+      end
+
+      # Whether resources of this type are applied once, and never again because something has drifted.
+      def self.act?(type)
+        klass = Puppet::Type.type(type.downcase.to_sym)
+        type.casecmp?('notify') || (klass.respond_to?(:plan_act?) && klass.plan_act?)
       end
 
       def self.unknown(type)
@@ -89,10 +95,17 @@ module PuppetX
 
       # As the session wants it.
       def results
-        entries.map { |entry| result(entry) }
+        entries.map { |entry| result(entry).merge('forget' => forget?(entry.type)) }
       end
 
       private
+
+      # An act in the state file would fail every run of a release that lacks its type. Takeover and Kept#protect still
+      # read some of them.
+      def forget?(type)
+        Batch.act?(type) && Array(@host[:acts_by]).none? { |name| type.casecmp?(name.to_s) } &&
+          !Puppet::Type.type(type.downcase.to_sym).respond_to?(:plan_needs)
+      end
 
       def catalog
         @traversal.catalog
@@ -117,8 +130,8 @@ module PuppetX
       def make(description)
         type = description['type'].to_s
         title = description['title'].to_s
-        entry = Entry.new(reference: Relationships.reference(type, title), parameters: description['parameters'],
-                          relations: {})
+        entry = Entry.new(type: type, reference: Relationships.reference(type, title),
+                          parameters: description['parameters'], relations: {})
         attempt(entry) do
           # What is undef is not given, as in a manifest.
           parameters = RichData.decode(description['parameters'] || {}).transform_keys(&:to_s).compact

@@ -29,7 +29,7 @@ module PuppetX
 
       def initialize(desired, takeover)
         @desired = desired
-        kept = desired.reject { |description| act?(description) || taken_over?(description, takeover) }
+        kept = desired.reject { |one| Batch.act?(one['type'].to_s) || taken_over?(one, takeover) }
         @descriptions = kept.map { |one| unconditional?(one) ? only_refreshed(one) : one }
       end
 
@@ -56,12 +56,6 @@ module PuppetX
           klass = Puppet::Type.type(type.to_s.downcase.to_sym)
           klass.plan_needs(parameters || {}) if klass.respond_to?(:plan_needs)
         end
-      end
-
-      def act?(description)
-        name = description['type'].to_s.downcase
-        klass = Puppet::Type.type(name.to_sym)
-        name == 'notify' || (klass.respond_to?(:plan_act?) && klass.plan_act?)
       end
 
       def unconditional?(description)
