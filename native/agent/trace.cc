@@ -72,7 +72,7 @@ void Trace::fired(const engine::Firing& firing) {
 
 void Trace::wanted(std::uint64_t batch, const std::vector<values::Value>& resources) {
   add("batch " + std::to_string(batch) + " requested" + named(": ", resources, [](const values::Value& value) {
-        return value.as_resource().type + "[" + value.as_resource().title + "]";
+        return value.as_resource().reference();
       }));
 }
 

@@ -75,9 +75,7 @@ void Engine::State::take(const BatchSynced& input) {
   changed = true;
   for (const ResourceResult& result : input.results) {
     if (!result.forget) continue;
-    std::erase_if(desired, [&](const Value& known) {
-      return known.as_resource().type + '[' + known.as_resource().title + ']' == result.reference;
-    });
+    std::erase_if(desired, [&](const Value& known) { return known.as_resource().reference() == result.reference; });
   }
   if (!process || process->ended) return;
   for (const ResourceResult& result : input.results) {

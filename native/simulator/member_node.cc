@@ -320,7 +320,7 @@ void MemberNode::apply(const agent::Batch& batch, std::size_t next, std::vector<
     return;
   }
   const auto& resource = batch.resources[next].as_resource();
-  const std::string reference = resource.type + "[" + resource.title + "]";
+  const std::string reference = resource.reference();
   note("applies " + reference);
   world_.after(world_.between(milliseconds(10), milliseconds(80)), of_this_run([=, this] {
     apply_one(batch.resources[next].as_resource(), of_this_run([=, this](const Value& data, bool changed, const std::string& failure) {

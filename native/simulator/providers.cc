@@ -98,7 +98,7 @@ Providers::Outcome Providers::compute(Servers servers, const std::vector<Value>&
     const values::ResourceObject& resource = wanted.as_resource();
     Servers::Result result = apply_one(servers, resource, occasion);
     engine::ResourceResult& found = results.emplace_back();
-    found.reference = resource.type + "[" + resource.title + "]";
+    found.reference = resource.reference();
     text += found.reference + boost::json::serialize(values::to_json(result.data)) + (result.changed ? "+" : "-") + result.failure;
     found.changed = result.changed;
     found.failed = !result.failure.empty();

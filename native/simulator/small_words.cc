@@ -46,7 +46,7 @@ std::string SmallWorld::describe(const WorldState& before, const Move& move) con
   const auto batch = [&] {
     std::string text;
     for (const Value& wanted : members_[move.member]->of(one.process).unsynced.front().resources) {
-      text += (text.empty() ? "" : ", ") + wanted.as_resource().type + "[" + wanted.as_resource().title + "]";
+      text += (text.empty() ? "" : ", ") + wanted.as_resource().reference();
     }
     return text;
   };

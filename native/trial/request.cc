@@ -10,10 +10,8 @@ namespace plan::trial {
 
 namespace {
 
-std::string reference_of(const values::ResourceObject& resource) { return resource.type + "[" + resource.title + "]"; }
-
 const Answer* answer_for(const std::vector<Answer>& answers, const values::ResourceObject& resource) {
-  const std::string reference = reference_of(resource);
+  const std::string reference = resource.reference();
   const Answer* of_type = nullptr;
   for (const Answer& one : answers) {
     if (one.resource == reference) return &one;
@@ -51,7 +49,7 @@ std::optional<Request> Request::of(engine::Batch batch, std::initializer_list<co
       if (answer == nullptr && list != nullptr) answer = answer_for(*list, resource.as_resource());
     }
     if (answer == nullptr) return std::nullopt;
-    request.answers_[reference_of(resource.as_resource())] = answer;
+    request.answers_[resource.as_resource().reference()] = answer;
   }
   request.batch_ = std::move(batch);
   return request;
@@ -84,7 +82,7 @@ engine::BatchSynced Request::synced(std::size_t combination, const std::string& 
   const std::map<std::string, const Outcome*> chosen = outcomes(combination);
   engine::BatchSynced synced{batch_.id, {}};
   for (const values::Value& resource : batch_.resources) {
-    const std::string reference = reference_of(resource.as_resource());
+    const std::string reference = resource.as_resource().reference();
     const Outcome& outcome = *chosen.at(reference);
     const Result<values::Value> data =
         values::from_json(filled_in(outcome.data, resource.as_resource(), run_id), &program);

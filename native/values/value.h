@@ -275,6 +275,8 @@ struct ResourceObject : Object {
   std::string type;               // "File", "Galera_member"
   std::string title;
   Value parameters;               // a hash, metaparameters included, title left out; undef for a mere reference
+
+  [[nodiscard]] std::string reference() const { return type + '[' + title + ']'; }
 };
 
 // Equality as hash keys and `==` see it: `equal` is Puppet's == (strings ignore case, 1 == 1.0), `same` is exact.

@@ -69,7 +69,7 @@ class RunnerTest : public testing::Test {
       if (const auto* batch = std::get_if<Batch>(&happening)) {
         const auto& resource = batch->resources.front().as_resource();
         seen.batch = batch->id;
-        seen.reference = resource.type + "[" + resource.title + "]";
+        seen.reference = resource.reference();
       }
       if (const auto* ended = std::get_if<engine::Ended>(&happening)) seen.failed = ended->failed;
     });

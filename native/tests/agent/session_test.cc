@@ -95,7 +95,7 @@ class SessionTest : public testing::Test {
     ASSERT_TRUE(batch);
     const auto& resource = batch->resources.front().as_resource();
     engine::ResourceResult result;
-    result.reference = resource.type + "[" + resource.title + "]";
+    result.reference = resource.reference();
     result.changed = true;
     result.failed = failed;
     session.synced(batch->id, {result}, now_);

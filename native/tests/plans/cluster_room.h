@@ -121,7 +121,7 @@ class ClusterRoom : public testing::Test {
     for (const values::Value& resource : batch.resources) {
       const auto& one = resource.as_resource();
       const bool acts = one.type == "Galera_bootstrap" || one.type == "Galera_member";
-      ResourceResult result{one.type + "[" + one.title + "]", true, fails(name, one) || (acts && database.dies), false, false, {}, {}};
+      ResourceResult result{one.reference(), true, fails(name, one) || (acts && database.dies), false, false, {}, {}};
       const values::Value* hold = one.parameters.as_hash().find("hold");
       if (hold != nullptr && !database.synced && database.stops) database.more += R"(, "running": false, "held": true)";
       if (one.type == "Galera_observe") result.data = value_of(look(database.synced ? "Synced" : "", database.synced, database.more + R"(, "run": "run-)" + std::to_string(runs[name]) + "\""));

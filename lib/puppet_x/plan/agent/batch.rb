@@ -103,7 +103,7 @@ module PuppetX
       # An act in the state file would fail every run of a release that lacks its type. Takeover and Kept#protect still
       # read some of them.
       def forget?(type)
-        Batch.act?(type) && Array(@host[:acts_by]).none? { |name| type.casecmp?(name.to_s) } &&
+        Batch.act?(type) && !@host.run.takeover.acts_by?(type) &&
           !Puppet::Type.type(type.downcase.to_sym).respond_to?(:plan_needs)
       end
 

@@ -41,6 +41,10 @@ module PuppetX
         @identities.include?(identity(type, name))
       end
 
+      def acts_by?(type)
+        @acts_by.include?(type.downcase)
+      end
+
       # Looks whether the plan has begun in an earlier run. +desired+: the resources it last put in place.
       def begin(desired, persist:)
         return if @identities.empty?
@@ -118,7 +122,7 @@ module PuppetX
         resources.any? do |resource|
           type = resource['type'].to_s.downcase
           names = [resource['title'], *(resource['parameters'] || {}).values_at('name', 'path')]
-          @acts_by.include?(type) || names.any? { |name| covers?(type, name) }
+          acts_by?(type) || names.any? { |name| covers?(type, name) }
         end
       end
 
