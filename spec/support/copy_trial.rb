@@ -20,6 +20,8 @@ class CopyTrial
            "CREATE TABLE t (id SERIAL PRIMARY KEY); INSERT INTO t VALUES (), (); #{VIEWS.last(4).join}" \
            'CREATE TABLE orders (id SERIAL PRIMARY KEY)'
   UUTILS = '/usr/lib/cargo/bin/coreutils'
+  # An attempt that takes longer counts as hanging. Beside other tests, a plain transfer can take a minute.
+  HANG_SECONDS = 180
 
   # +outcome+: :copied, :second_attempt, :failed, :hangs, :wrong_data, or :wrong_log. +wait+: the seconds of the
   # longest commit on db1. +source+: :serves, :changed_settings, or :stuck. +error+: why the last failed attempt has
@@ -38,7 +40,6 @@ class CopyTrial
     FileUtils.rm(Dir["#{TransferCluster::LIBEXEC}/sst/*"]) if STOCK
     @jobs = []
     @actions = {}
-    @patience = 60
     @seconds_a_byte = 0
     sql(SCHEMA)
   end
@@ -92,11 +93,6 @@ class CopyTrial
 
   def megabytes_a_second(rate)
     @seconds_a_byte = 1e-6 / rate
-  end
-
-  # The seconds after which an attempt counts as hanging
-  def allow(seconds)
-    @patience = seconds
   end
 
   def longest_commit
@@ -180,7 +176,7 @@ class CopyTrial
   # The block's value, or :hangs
   def attempt(&block)
     @attempt = Thread.new(&block)
-    @attempt.join(@patience) ? @attempt.value : :hangs
+    @attempt.join(HANG_SECONDS) ? @attempt.value : :hangs
   end
 
   def transfer

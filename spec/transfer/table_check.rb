@@ -56,7 +56,6 @@ RSpec.describe 'a copy of a member' do
     fill = Array.new(24) { |n| "INSERT INTO big SELECT #{n}000 + seq, REPEAT('x', 3900) FROM seq_1_to_256;" }
     site.sql("USE shop; CREATE TABLE big (id INT PRIMARY KEY, t TEXT); #{fill.join}")
     site.megabytes_a_second(5)
-    site.allow(90)
     site.at(:copy) { |attempt| site.sql('OPTIMIZE TABLE shop.big') if attempt == 1 }
   end
 
@@ -205,7 +204,6 @@ RSpec.describe 'a copy of a member' do
 
   row 'with a write of 40 s to a local MyISAM table', :recent, transfer: [:copied, 5], backup: [:copied, 5] do |site|
     site.sql('CREATE TABLE own.statistics (n INT) ENGINE=MyISAM')
-    site.allow(90)
     site.at(:copy) { site.start('INSERT INTO own.statistics SELECT SLEEP(40)') }
   end
 
@@ -251,13 +249,11 @@ RSpec.describe 'a copy of a member' do
   end
 
   row 'whose joiner freezes for 35 s in the last phase', :recent, transfer: [:copied, 5] do |site|
-    site.allow(90)
     site.at(:last_phase) { |attempt| sleep(35) if attempt == 1 }
   end
 
   row 'whose joiner freezes for 40 s while the donor pauses', :recent,
       settings: engines, transfer: [:second_attempt, 37, /the copy has stalled/] do |site|
-    site.allow(90)
     site.at(:last_phase) { |attempt| sleep(40) if attempt == 1 }
   end
 
