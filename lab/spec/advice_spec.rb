@@ -18,6 +18,13 @@ RSpec.describe Lab::Advice do
       .to eq(['run_agent db2 db3', 'exclude db2 db3'])
   end
 
+  it 'ends a lock, whether or not the status names its session' do
+    ['KILL session 340 (root@localhost), which has the lock', 'KILL the session with the lock, such as 7 (a@b)',
+     'end any session with a lock'].each do |advice|
+      expect(steps('db2.lab.test is desynced', "  next: #{advice}")).to eq(['end_lock db2'])
+    end
+  end
+
   it 'leaves notices alone' do
     expect(steps('notice: db2.lab.test runs with a setting', "  next: run 'puppet agent -t'")).to eq([])
   end

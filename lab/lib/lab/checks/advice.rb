@@ -12,7 +12,7 @@ module Lab
 
     # In the order in which they are taken. No outage damages files, and a rebuild would hide a recovery that fails.
     ACTIONS = {
-      end_lock: /\bend [a-z ]*session [a-z ]*lock/,
+      end_lock: /\b(?:end|KILL) [a-z ]*session .*lock/,
       stop: /'systemctl stop[^']*'/,
       restart: /'systemctl (?:re)?start[^']*'/,
       empty_datadir: /'mariadb-install-db[^']*'/,

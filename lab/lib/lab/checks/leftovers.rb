@@ -14,7 +14,7 @@ module Lab
     # Queues of the cluster's plan with one token that is taken and put back (plans/cluster/evidence.plan).
     STANDING = %w[losses_to_notice losses_to_overcome].freeze
     # Their tokens are timers, and may outlast what they were set for.
-    TIMERS = %w[job_ends maintenance_ends pause_timers].freeze
+    TIMERS = %w[job_ends maintenance_ends own_job_ends pause_timers].freeze
 
     def initialize(cluster)
       @cluster = cluster
