@@ -123,7 +123,12 @@ module Failover
          --innodb-log-file-size=16M --max-allowed-packet=1G --binlog-format=ROW --innodb-autoinc-lock-mode=2
          --wsrep-on=ON --wsrep-provider=/usr/lib/galera/libgalera_smm.so --wsrep-node-name=#{name}
          --wsrep-node-address=#{address} --wsrep-provider-options=#{['gcache.size=64M', *provider_options].join(';')}] +
-        arguments
+        plugin_options + arguments
+    end
+
+    # One case sets gmcast.isolate on db3, which the plugin of recent releases does not allow.
+    def plugin_options
+      name == 'db3' ? %w[--loose-plugin-wsrep-provider=OFF] : []
     end
   end
 end
