@@ -32,6 +32,15 @@ std::function<double()> chance() {
   };
 }
 
+// The other member may have failed since the orchestrator last answered, and this one must then take the clients.
+Verdicts current_verdicts(const std::optional<Told>& last) {
+  constexpr std::chrono::seconds kMaxAge{15};
+  if (!last) return {};
+  Verdicts all = last->reply.verdicts;
+  if (Clock::now() > last->asked + kMaxAge) all.erase("better_member_serves");
+  return all;
+}
+
 }  // namespace
 
 struct Watcher::State {
@@ -127,13 +136,12 @@ void Watcher::State::run() {
 }
 
 void Watcher::State::look() {
-  auto found = observer.look();
+  auto found = observer.look(current_verdicts(teller.told()));
   if (found) {
     found->agent_runs = agent_runs;
-    if (const auto last = teller.told()) found->verdicts = last->reply.verdicts;
+    if (writer) found->writer = writer(*found);
     if (duties) found->duties = duties(*found);
     if (health_port) found->health_port = health_port(*found);
-    if (writer) found->writer = writer(*found);
     publish(*found);
   }
   const std::lock_guard lock(mutex);

@@ -90,12 +90,31 @@ TEST(Duties, StayWithFindingsThatDoNotSingleTheMemberOut) {
   EXPECT_EQ(it.level("donor"), "yes");
 }
 
-TEST(Duties, EndWithOtherRowsThanTheWriterUnlessTheSiteAccepts) {
+TEST(Duties, S38_KeepAMemberThatDiffersAsTheLastWriter) {
   Situation it;
-  it.find(R"({"source":"db1"})");
+  it.seen.verdicts = {{"differs_from_writer", true}, {"better_member_serves", true}};
   EXPECT_EQ(assess(it.seen, it.circumstances).cause, "other_rows");
-  EXPECT_EQ(it.level("writer") + it.level("readers") + it.level("backup"), "nonono");
-  it.seen.verdicts = {{"comparison_failed", false}, {"differs_from_writer", false}};
+  EXPECT_EQ(assess(it.seen, it.circumstances).readers, Readers::closed);
+  EXPECT_EQ(assess(it.seen, it.circumstances).writer, Fitness::doubted);
+  it.seen.verdicts["failed_ddl"] = true;
+  EXPECT_EQ(assess(it.seen, it.circumstances).writer, Fitness::damaged);
+  it.seen.writer.role = "writer";
+  EXPECT_EQ(assess(it.seen, it.circumstances).cause, "available");
+  EXPECT_EQ(assess(it.seen, it.circumstances).readers, Readers::last);
+}
+
+TEST(Duties, FollowTheRecordOfADifferenceWithoutTheOrchestrator) {
+  Situation it;
+  it.seen.work["differences"] = boost::json::parse(R"({"differences":[{}],"failed":false})");
+  EXPECT_EQ(it.level("writer") + it.level("readers"), "lastlast");
+  it.seen.writer.role = "writer";
+  EXPECT_TRUE(assess(it.seen, it.circumstances).report.limits.empty());
+}
+
+TEST(Duties, PutAMemberThatHasJustFailedAnAlterBehindOneInDoubt) {
+  Situation it;
+  it.seen.probed.failed_alter = true;
+  EXPECT_LT(assess(it.seen, it.circumstances).writer, Fitness::doubted);
   EXPECT_TRUE(assess(it.seen, it.circumstances).report.limits.empty());
 }
 

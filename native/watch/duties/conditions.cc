@@ -30,7 +30,11 @@ bool is_own_fault(const boost::json::value& finding) {
   return field_of(finding, "replicated") != false && field_of(finding, "everywhere") != true;
 }
 
-bool names_source(const boost::json::value& finding) { return field_of(finding, "source").is_string(); }
+// lib/puppet_x/galera/comparison/differences.rb writes the file.
+boost::json::value field_of_differences(const Seen& seen, std::string_view name) {
+  const auto* file = seen.work.if_contains("differences");
+  return file == nullptr ? nullptr : field_of(*file, name);
+}
 
 void detect_in_data(const Seen& seen, Conditions& found) {
   const auto verdict_or = [&](const char* code, bool evidence) {
@@ -40,9 +44,15 @@ void detect_in_data(const Seen& seen, Conditions& found) {
   found.accounts_lost = seen.probed.accounts_lost;
   found.own_rows = verdict_or("own_rows", false);
   found.comparison_failed = verdict_or("comparison_failed", has_finding(seen, is_own_fault));
-  found.differs_from_writer = verdict_or("differs_from_writer", has_finding(seen, names_source));
+  const bool is_writer = seen.writer.role == "writer" || seen.writer.role == "leaving";
+  const auto differences = field_of_differences(seen, "differences");
+  const bool may_differ = !is_writer && differences.is_array() && !differences.get_array().empty();
+  found.differs_from_writer = verdict_or("differs_from_writer", false);
+  found.yields_readers = !is_writer && verdict_or("better_member_serves", false);
+  found.failed_ddl = verdict_or("failed_ddl", field_of_differences(seen, "failed") == true);
+  found.failed_alter = seen.probed.failed_alter;
   found.comparison_due = verdict_or("comparison_due", seen.history.replication_was_off) ||
-                         verdict_or("unverified_tables", seen.history.has_unverified_tables);
+                         verdict_or("unverified_tables", seen.history.has_unverified_tables || may_differ);
   found.lacks_local_rows = verdict_or("unreplicated_tables", false);
 }
 

@@ -69,7 +69,10 @@ struct Conditions {
   bool own_rows = false;
   bool comparison_failed = false;
   bool comparison_due = false;
-  bool differs_from_writer = false;  // by a comparison after DDL; the cluster rebuilds it
+  bool differs_from_writer = false;  // by a comparison after DDL
+  bool yields_readers = false;       // and a member that does not differ serves them
+  bool failed_ddl = false;           // and it has failed to apply that statement
+  bool failed_alter = false;         // a moment ago, and perhaps like all others
   bool lacks_local_rows = false;     // another member has rows in tables that do not replicate
 };
 

@@ -16,6 +16,7 @@ enum class Fitness : std::uint8_t {
   leaving,   // it hands over, even without a successor
   damaged,   // the last choice; it hands over to a better member
   desynced,  // the second choice; it hands over to a better member
+  suspect,   // like `doubted`, and behind such a member
   doubted,   // the last choice; it stays the writer if it was that before the doubt
   reserve,   // the second choice; it hands over to a member that has been fit for a minute
   busy,      // the second choice; it stays the writer

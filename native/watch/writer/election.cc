@@ -20,8 +20,8 @@ bool is_ideal(const Election::Input& input) {
 // For how long a member leaves an open place to better ones
 std::chrono::seconds handicap(Fitness fitness) {
   if (fitness >= Fitness::busy) return {};
-  const bool is_last = fitness == Fitness::damaged || fitness == Fitness::doubted;
-  return Election::kHeadStart + std::chrono::seconds(is_last ? 1 : 0);
+  if (fitness == Fitness::damaged || fitness == Fitness::suspect) return Election::kHeadStart + std::chrono::seconds(2);
+  return Election::kHeadStart + std::chrono::seconds(fitness == Fitness::doubted ? 1 : 0);
 }
 
 }  // namespace
