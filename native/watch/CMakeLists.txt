@@ -1,7 +1,7 @@
 plan_apart(system/log.cc runs/pacing.cc)
 plan_apart(sql/client_probe.cc sql/prober.cc sql/scheduled_events.cc sql/account_meter.cc)
 plan_apart(sql/lock_survey.cc)
-plan_apart(tables/table_files.cc tables/table_store.cc sql/schema_survey.cc sql/table_queries.cc sql/table_survey.cc)
+plan_apart(tables/samples.cc tables/table_change.cc tables/table_files.cc tables/table_store.cc sql/schema_survey.cc sql/table_queries.cc sql/table_survey.cc)
 plan_apart(writer/stop_notice.cc sql/read_probe.cc)
 plan_apart(meters/work_meter.cc duties/availability.cc duties/conditions.cc duties/duties.cc)
 plan_apart(writer/elector.cc writer/writer_table.cc writer/election.cc writer/proxies.cc writer/writer_sessions.cc writer/writer_term.cc)
@@ -25,7 +25,7 @@ plan_layer(watch
           meters/disk_meter.cc meters/gcache_meter.cc meters/long_work.cc meters/replication_meter.cc
           meters/isolation_meter.cc meters/lock_meter.cc meters/symptom_meter.cc
           meters/silence_meter.cc meters/stall_meter.cc meters/work_meter.cc meters/work_monitor.cc
-          tables/table_change.cc tables/table_files.cc tables/table_store.cc
+          tables/samples.cc tables/table_change.cc tables/table_files.cc tables/table_store.cc
           sql/account_meter.cc sql/accounts.cc sql/client_probe.cc sql/database.cc sql/prober.cc sql/scheduled_events.cc
           sql/lock_survey.cc sql/read_probe.cc sql/schema_survey.cc sql/session.cc sql/table_queries.cc sql/table_survey.cc
           sql/provider_options.cc

@@ -119,6 +119,9 @@ json::object write_details(const Seen& seen) {
   if (seen.history.replication_was_off) all["replication_was_off"] = true;
   if (seen.history.has_unverified_tables) all["unverified_tables"] = true;
   if (seen.history.has_changed_tables) all["changed_tables"] = true;
+  const SampleReport& samples = seen.probed.samples;
+  all["samples"] = {{"recent", json::array(samples.recent.begin(), samples.recent.end())},
+                    {"unconfirmed", json::array(samples.unconfirmed.begin(), samples.unconfirmed.end())}};
   if (const auto& local = seen.probed.local_tables) {
     all["local_tables"] = {{"used", write_names(local->used)}, {"unused", write_names(local->unused)}, {"remote", local->has_remote}};
   }
@@ -146,7 +149,7 @@ json::object write_gauges(const Seen& seen) {
   if (measured.applied_rows > 0) all["applied_rows"] = measured.applied_rows;
   if (seen.probed.last_own_write > 0) all["last_own_write"] = seen.probed.last_own_write;
   if (const auto& tables = seen.probed.definitions) {
-    all.insert({{"definitions", tables->sum}, {"definitions_from", tables->from}, {"definitions_to", tables->to},
+    all.insert({{"schema_sum", tables->sum}, {"definitions_from", tables->from}, {"definitions_to", tables->to},
                 {"truncated_after", tables->truncated_after}, {"truncated_by", tables->truncated_by}});
   }
   if (seen.probed.accounts) {

@@ -87,6 +87,7 @@ struct Observer::State {
   GaleraLinks links = GaleraLinks();
   Clock::time_point polled{};       // when the server was last asked
   bool connected = false;           // at that time
+  Verdicts verdicts = {};
   Clock::time_point last_reply{};   // to a client, while the probe timed out
   std::optional<LocalTables> local_tables = {};
   std::vector<std::string> directories = {};  // of the last answer
@@ -185,7 +186,8 @@ void Observer::State::record_history(const Unit& server, const Answer& answer) {
   recorder.observe(answer, server.invocation, [this] { return database.read_component(); });
 }
 
-Result<Seen> Observer::look() {
+Result<Seen> Observer::look(const Verdicts& verdicts) {
+  state_->verdicts = verdicts;
   auto unit = state_->look_at_unit();
   if (!unit) return state_->look_without_systemd(unit.error());
   Answer answer = state_->ask_server(*unit);
@@ -205,7 +207,13 @@ Seen Observer::State::seen_with(Server server, Answer answer, const std::string&
   seen.main_pid = last.main_pid;
   seen.replication = meter.measure(seen.answer, Clock::now());
   seen.gcache = gcache_meter.measure(seen.answer, Clock::now());
-  if (prober) seen.probed = prober->poll(probe_target(last.main_pid, seen.answer)).value_or(Probed{});
+  seen.verdicts = verdicts;
+  auto target = probe_target(last.main_pid, seen.answer);
+  for (const auto& [name, holds] : verdicts) {
+    constexpr std::string_view kSample = "sample ";
+    if (target && holds && name.starts_with(kSample)) target->confirmed_samples.insert(name.substr(kSample.size()));
+  }
+  if (prober) seen.probed = prober->poll(target).value_or(Probed{});
   // The tables are still there while the probe cannot run, and planned work must not take them for gone.
   if (seen.probed.local_tables) local_tables = seen.probed.local_tables;
   seen.probed.local_tables = local_tables;

@@ -22,8 +22,8 @@ class Observer {
   Observer(const Observer&) = delete;
   Observer& operator=(const Observer&) = delete;
 
-  // An error says that the state of the server is not known.
-  [[nodiscard]] Result<Seen> look();
+  // An error says that the state of the server is not known. `verdicts`: of the orchestrator's last reply.
+  [[nodiscard]] Result<Seen> look(const Verdicts& verdicts);
   // Returns when the time is over, when something happened to the server, or when `wakeup` can be read.
   void wait(std::chrono::milliseconds time, int wakeup);
   // Starts an agent run, which needs nothing of this process any more.

@@ -13,7 +13,7 @@ plan_test(watch PARTS 4
           read_lock_meter_test.cc
           port_probe_test.cc isolation_meter_test.cc lock_meter_test.cc recorded_poll.cc writer_table_test.cc
           port_check_test.cc quarantine_test.cc
-          galera_links_test.cc table_store_test.cc wait_exemption_test.cc
+          galera_links_test.cc table_change_test.cc table_store_test.cc wait_exemption_test.cc
           provider_options_test.cc
           gcache_syncer_test.cc child_call_test.cc
   DEPENDS watch test_https)

@@ -13,7 +13,7 @@ namespace {
 
 const TableRecords& two_records() {
   static const TableRecords records{
-      {"a@002db", {FileTime(1), 9, 2, {"MyISAM", 3, 4, 5, 1, true}, "`s`.`a \"b\"\n\\`", true}},
+      {"a@002db", {FileTime(1), 9, 2, {"MyISAM", 3, 4, true, {5, 1}}, "`s`.`a \"b\"\n\\`", true}},
       {"view", {FileTime(6), 9, 0, {}, "", false}}};
   return records;
 }
@@ -30,6 +30,25 @@ TEST(TableStore, OpensTheFirstFormatUpToADamagedLine) {
   std::filesystem::create_directory(directory.path() / "tables");
   std::ofstream(directory.path() / "tables/s") << "1\n\"view\" 6 9 0 \"\" 0 0 0 0 0 \"\" 0\n\"cut\" 7";
   EXPECT_EQ(TableStore(directory.path()).read("s"), (TableRecords{{"view", two_records().at("view")}}));
+}
+
+TEST(TableStore, KeepsWhatTheFirstFormatKnowsOfATable) {
+  const orchestrator::TemporaryDirectory directory;
+  std::filesystem::create_directory(directory.path() / "tables");
+  std::ofstream(directory.path() / "tables/s") << "1\n\"t\" 1 9 2 \"MyISAM\" 3 4 5 1 1 \"`s`.`t`\" 1\n";
+  const TableRecord record{FileTime(1), 9, 2, {"MyISAM", 3, 0, true, {}}, "`s`.`t`", true};
+  EXPECT_EQ(TableStore(directory.path()).read("s"), (TableRecords{{"t", record}}));
+}
+
+TEST(TableStore, HasATableComparedUnlessItsSampleIsConfirmed) {
+  const orchestrator::TemporaryDirectory directory;
+  const TableStore store(directory.path());
+  ASSERT_TRUE(store.mark("s", "t", Mark::sampled, "73.74") && store.mark("s", "u", Mark::sampled, "73.75"));
+  ASSERT_TRUE(store.end_sample("s", "t", true));
+  EXPECT_FALSE(store.has_unverified_tables());
+  ASSERT_TRUE(store.give_up_samples());
+  EXPECT_TRUE(store.has_unverified_tables());
+  EXPECT_FALSE(store.is_unverified("s", "t"));
 }
 
 TEST(TableStore, ForgetsDroppedSchemas) {
@@ -59,9 +78,9 @@ TEST(TableStore, ForgetsOldChangesButNoUnverifiedTable) {
   const TableStore store(directory.path());
   ASSERT_TRUE(store.mark("s", "t", Mark::unverified, "73.74") && store.mark("s", "u", Mark::changed, "73.75"));
   const auto now = std::filesystem::file_time_type::clock::now();
-  store.forget_changes_before(now - std::chrono::hours(1));
+  store.forget_old_changes(now);
   EXPECT_TRUE(store.has_changed_tables());
-  store.forget_changes_before(now + std::chrono::hours(1));
+  store.forget_old_changes(now + std::chrono::hours(2));
   EXPECT_FALSE(store.has_changed_tables());
   EXPECT_TRUE(store.has_unverified_tables());
 }

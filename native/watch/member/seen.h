@@ -179,13 +179,21 @@ struct LocalTables {
 
 // What shows whether DDL has had the same effect on all members. All numbers are seqnos.
 struct Definitions {
-  std::string sum = {};              // of the definitions of all users' tables
+  std::string sum = {};              // of the definitions of all users' tables, views and triggers
   std::int64_t from = 0;             // it held from here
   std::int64_t to = 0;               // to here
   std::int64_t truncated_after = 0;  // the last TRUNCATE came after this,
   std::int64_t truncated_by = 0;     // and at the latest here. Both are the same if other DDL has followed.
 
   bool operator==(const Definitions&) const = default;
+};
+
+// Checksums of the first rows of tables that DDL has changed (tables/samples.h)
+struct SampleReport {
+  std::set<std::string> recent = {};
+  std::set<std::string> unconfirmed = {};
+
+  bool operator==(const SampleReport&) const = default;
 };
 
 struct Probed {
@@ -199,6 +207,8 @@ struct Probed {
   std::optional<LocalTables> local_tables = {};
   std::optional<Definitions> definitions = {};
   std::int64_t last_own_write = 0;            // the cluster's seqno soon after a client last wrote through this member
+  SampleReport samples = {};
+  bool failed_alter = false;                  // in the last minute; see has_failed_alter()
 
   bool operator==(const Probed&) const = default;
 };

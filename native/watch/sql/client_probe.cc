@@ -31,6 +31,8 @@ constexpr const char* kSurveyStatus =
 constexpr std::array<unsigned, 16> kMistakes{1054, 1064, 1115, 1146, 1193, 1229, 1231, 1232,
                                              1238, 1253, 1273, 1286, 1298, 1305, 1621, 1649};
 constexpr std::chrono::minutes kMaxRootPause{1}, kRepairPause{10};
+// By then a comparison has shown whether the member differs.
+constexpr std::chrono::minutes kFailureMemory{1};
 constexpr unsigned kNoSuchTable = 1146;
 constexpr unsigned kTooManyConnections = 1040;
 
@@ -143,7 +145,7 @@ Probed ClientProbe::run_as_root(const ProbeTarget& target) {
   root_rejection_.reset();
   if (root.ok()) root = session.run(kRootSession);
   if (!root.ok()) return {.client = login_failure(root), .timed_out = root.error == SqlResult::kTimedOut};
-  Probed found = survey(session);
+  Probed found = survey(session, target);
   // With the watcher's accounts, the server would seem to serve clients even after it has forgotten all others.
   if (accounts_lost_) {
     found.client = failure(Verdict::unknown, "no_accounts", "its accounts are lost");
@@ -155,7 +157,7 @@ Probed ClientProbe::run_as_root(const ProbeTarget& target) {
   return found;
 }
 
-Probed ClientProbe::survey(Session& root) {
+Probed ClientProbe::survey(Session& root, const ProbeTarget& target) {
   Probed found{.events = read_scheduled_events(root)};
   accounts_lost_ = has_lost_accounts(root).value_or(accounts_lost_);
   const auto began = Clock::now();
@@ -175,6 +177,9 @@ Probed ClientProbe::survey(Session& root) {
   if (tables_) {
     found.local_tables = tables_->local_tables();
     found.definitions = tables_->definitions();
+    found.samples = tables_->settle_samples(target.confirmed_samples);
+    const auto now = std::chrono::system_clock::now().time_since_epoch();
+    found.failed_alter = has_failed_alter(datadir_of(pid_), now - kFailureMemory);
   }
   return found;
 }

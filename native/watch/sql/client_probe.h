@@ -7,6 +7,7 @@
 
 #include <chrono>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "watch/member/seen.h"
@@ -23,6 +24,7 @@ struct ProbeTarget {
   int pid = 0;
   bool may_create_account = false;
   bool no_accounts = false;
+  std::set<std::string> confirmed_samples = {};
 
   bool operator==(const ProbeTarget&) const = default;
 };
@@ -58,7 +60,7 @@ class ClientProbe {
   };
 
   Probed run_as_root(const ProbeTarget& target);
-  Probed survey(Session& root);
+  Probed survey(Session& root, const ProbeTarget& target);
   void repair_watch_account(Session& root);
   ClientCheck check(Session& session, const ProbeTarget& target);
   [[nodiscard]] ClientCheck weigh(ClientCheck result) const;

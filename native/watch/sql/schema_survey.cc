@@ -7,8 +7,6 @@
 
 #include <boost/crc.hpp>
 
-#include "watch/sql/table_queries.h"
-
 namespace plan::watch {
 namespace {
 
@@ -30,6 +28,12 @@ bool is_innodb_or_view(const TableShape& shape) { return shape.engine.empty() ||
 
 bool may_get_rows(const TableRecord& record) {
   return !is_innodb_or_view(record.shape) && !is_remote(record.shape) && !record.had_rows;
+}
+
+// Another release may print the whole definition differently.
+bool has_other_shape(const TableRecord& before, const TableRecord& now) {
+  if (before.epoch == now.epoch) return before.shape != now.shape;
+  return before.shape.engine != now.shape.engine || before.shape.definition != now.shape.definition;
 }
 
 // Gives each renamed table the record of its former name, and returns those names. Such a table keeps its tablespace.
@@ -80,7 +84,7 @@ Status SchemaSurvey::visit(const SurveyPass& pass, FileTime changed) {
     const auto former = former_names.find(table);
     const bool is_renamed = former != former_names.end();
     const bool is_known = !is_renamed && known != records.end() && known->second.changed == file.changed &&
-                          known->second.release == pass.release;
+                          known->second.epoch == pass.epoch;
     if (!is_known && !is_renamed && Clock::now() > deadline) return pass.store.write(name_, records);
     const auto outcome = is_known ? check_tablespace(pass, table, file, known->second)
                                   : read_table(pass, table, file, is_renamed ? former->second : table, records);
@@ -110,8 +114,8 @@ Result<SchemaSurvey::Outcome> SchemaSurvey::check_tablespace(const SurveyPass& p
 Result<SchemaSurvey::Outcome> SchemaSurvey::read_table(const SurveyPass& pass, const std::string& table,
                                                        const TableFile& file, const std::string& former_name,
                                                        TableRecords& records) const {
-  TableRecord record{.changed = file.changed, .release = pass.release, .tablespace = file.tablespace};
-  const auto found = read_definition(pass.root, name_, table);
+  TableRecord record{.changed = file.changed, .epoch = pass.epoch, .tablespace = file.tablespace};
+  const auto found = read_definition(pass.root, name_, table, file.has_triggers);
   if (!found) {
     if (!is_older_than(file.changed, kTimeToRetry) || !pass.root.run("DO 0").ok()) return Outcome::unreadable;
     records[table] = record;
@@ -120,13 +124,11 @@ Result<SchemaSurvey::Outcome> SchemaSurvey::read_table(const SurveyPass& pass, c
   record.shape = found->shape;
   const auto known = records.find(table);
   const TableRecord* before = known == records.end() ? nullptr : &known->second;
-  const bool is_renamed = former_name != table;
-  const bool is_news = before == nullptr ? pass.knows_all_tables : is_renamed || before->shape != record.shape;
-
-  if (is_news && !record.shape.engine.empty()) {
-    const bool is_unverified = (is_renamed && pass.store.is_unverified(name_, former_name)) ||
-                               (may_have_other_rows(before, file, record.shape) && may_have_rows(pass.root, *found));
-    const Status marked = pass.store.mark(name_, table, is_unverified ? Mark::unverified : Mark::changed, found->key);
+  if (before != nullptr || pass.knows_all_tables) {
+    const TableChange change = judge_change(before, record, file, found->columns);
+    const bool has_changed = before == nullptr || former_name != table || has_other_shape(*before, record);
+    Status marked = has_changed ? pass.store.mark(name_, table, Mark::changed, found->key) : Done{};
+    if (marked) marked = mark_rows(pass, table, former_name, *found, change);
     if (!marked) return marked.error();
   }
   if (!is_innodb_or_view(record.shape)) {
@@ -136,6 +138,21 @@ Result<SchemaSurvey::Outcome> SchemaSurvey::read_table(const SurveyPass& pass, c
   }
   records[table] = std::move(record);
   return Outcome::updated;
+}
+
+Status SchemaSurvey::mark_rows(const SurveyPass& pass, const std::string& table, const std::string& former_name,
+                               const TableDefinition& found, const TableChange& change) const {
+  if (change.is_created) pass.store.forget_filled(name_, table);
+  const bool was_open = former_name != table && pass.store.is_unverified(name_, former_name);
+  const Proof proof = was_open ? std::max(change.proof, Proof::small_table) : change.proof;
+  if (proof == Proof::none || !may_have_rows(pass.root, found)) return Done{};
+  if (Status noted = pass.store.note_filled(name_, table, former_name, found.key, change.filled); !noted) return noted;
+
+  const auto sample = proof == Proof::comparison ? std::nullopt : read_sample(pass.root, found, change.filled);
+  if (!sample) return pass.store.mark(name_, table, Mark::unverified, found.key);
+  if (Status marked = pass.store.mark(name_, table, Mark::sampled, found.key); !marked) return marked;
+  return pass.samples.add({name_, table}, proof, *sample, Clock::now()) ? Done{}
+                                                                        : pass.store.end_sample(name_, table, false);
 }
 
 Status SchemaSurvey::mark_by_name(const SurveyPass& pass, const std::string& table, Mark mark) const {
@@ -161,8 +178,8 @@ void SchemaSurvey::summarize(const TableRecords& records) {
   sum_ = 0;
   local_tables_.clear();
   for (const auto& [table, record] : records) {
-    if (record.shape.engine.empty()) continue;
-    const std::string text = name_ + "/" + table + " " + record.shape.engine + std::to_string(record.shape.definition);
+    const std::string text = name_ + "/" + table + " " + record.shape.engine + std::to_string(record.shape.definition) +
+                             " " + std::to_string(record.shape.whole);
     boost::crc_32_type checksum;
     checksum.process_bytes(text.data(), text.size());
     sum_ += checksum.checksum();

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "watch/sql/session.h"
+#include "watch/sql/table_queries.h"
 #include "watch/tables/table_store.h"
 
 namespace plan::watch {
@@ -20,10 +21,11 @@ struct SurveyPass {
 
   Session& root;
   const TableStore& store;
+  Samples& samples;
   std::filesystem::path datadir;
   std::chrono::steady_clock::time_point deadline;
   bool knows_all_tables = false;  // so a table without a record is new
-  std::int64_t release = 0;       // see TableRecord
+  std::int64_t epoch = 0;         // see TableRecord
   std::string modes = {};         // such as REPLICATE_MYISAM
 };
 
@@ -64,6 +66,8 @@ class SchemaSurvey {
                                    TableRecord& record);
   Result<Outcome> read_table(const SurveyPass& pass, const std::string& table, const TableFile& file,
                              const std::string& former_name, TableRecords& records) const;
+  [[nodiscard]] Status mark_rows(const SurveyPass& pass, const std::string& table, const std::string& former_name,
+                                 const TableDefinition& found, const TableChange& change) const;
   [[nodiscard]] Status mark_by_name(const SurveyPass& pass, const std::string& table, Mark mark) const;
   bool find_new_rows(const SurveyPass& pass, TableRecords& records);
   void summarize(const TableRecords& records);

@@ -12,14 +12,12 @@ namespace {
 
 // MariaDB 10.5 has wsrep_replicate_myisam, later releases have wsrep_mode.
 constexpr const char* kReleaseAndModes =
-    "SET NAMES utf8mb4; SELECT CRC32(SUBSTRING_INDEX(VERSION(), '-', 1)),"
+    "SET NAMES utf8mb4, time_zone = '+00:00'; SELECT CRC32(SUBSTRING_INDEX(VERSION(), '-', 1)),"
     " GROUP_CONCAT(IF(VARIABLE_VALUE = 'ON', VARIABLE_NAME, VARIABLE_VALUE)) FROM information_schema.GLOBAL_VARIABLES"
     " WHERE VARIABLE_NAME IN ('WSREP_MODE', 'WSREP_REPLICATE_MYISAM')";
 constexpr const char* kLastCommitted = "SHOW GLOBAL STATUS LIKE 'wsrep_last_committed'";
 // Surveys take at most 10 % of the time.
 constexpr int kPausePerSurvey = 9;
-// An older difference is left to an operator, who may have made it on purpose.
-constexpr std::chrono::hours kChangeMemory{1};
 constexpr std::size_t kMaxNameBytes = 8000;
 
 }  // namespace
@@ -31,10 +29,11 @@ void TableSurvey::run(Session& root, const std::filesystem::path& datadir, std::
   if (settings.rows.empty()) return;
   const SurveyPass pass{.root = root,
                         .store = store_,
+                        .samples = samples_,
                         .datadir = datadir,
                         .deadline = began + SurveyPass::kSlice,
                         .knows_all_tables = store_.is_complete(),
-                        .release = integer_of(settings.rows.front().at(0)),
+                        .epoch = integer_of(settings.rows.front().at(0)) + installed_at(datadir).count(),
                         .modes = settings.rows.front().at(1)};
   if (const Status done = survey(pass, seqno); done) {
     trouble_.over();
@@ -42,15 +41,30 @@ void TableSurvey::run(Session& root, const std::filesystem::path& datadir, std::
     trouble_.say(Level::warning, "cannot follow schema changes: ", done.error());
   }
   if (began >= next_expiry_) {
-    store_.forget_changes_before(std::filesystem::file_time_type::clock::now() - kChangeMemory);
+    store_.forget_old_changes(std::filesystem::file_time_type::clock::now());
     next_expiry_ = began + std::chrono::minutes(1);
   }
   next_run_ = Clock::now() + (Clock::now() - began) * kPausePerSurvey;
+  if (Clock::now() > pass.deadline) busy_until_ = next_run_;
+}
+
+SampleReport TableSurvey::settle_samples(const std::set<std::string>& confirmed) {
+  const auto end = [&](const std::vector<Samples::Table>& tables, bool is_confirmed) {
+    for (const auto& [schema, table] : tables) {
+      if (const Status ended = store_.end_sample(schema, table, is_confirmed); !ended) {
+        trouble_.say(Level::warning, "cannot follow schema changes: ", ended.error());
+      }
+    }
+  };
+  end(samples_.take_confirmed(confirmed), true);
+  end(samples_.take_overdue(busy_until_, Clock::now()), false);
+  return samples_.report(Clock::now());
 }
 
 Status TableSurvey::survey(const SurveyPass& pass, std::int64_t seqno) {
   const auto folders = list_schemas(pass.datadir);
   if (!folders) return folders.error();
+  if (Status moved = last_visited_.empty() ? store_.give_up_samples() : Done{}; !moved) return moved;
   Status result = forget_dropped_schemas(pass.root, *folders);
   for (const auto& [name, changed] : *folders) schemas_.try_emplace(name, name);
   go_round(schemas_, last_visited_, [&](const std::string& name, SchemaSurvey& schema) {

@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -26,6 +27,8 @@ class TableSurvey {
 
   // Stops after half a second, and the next call continues. `seqno`: wsrep_last_committed just before the call.
   void run(Session& root, const std::filesystem::path& datadir, std::int64_t seqno);
+  // Ends the samples that the cluster has confirmed, or that are overdue, and returns the rest.
+  [[nodiscard]] SampleReport settle_samples(const std::set<std::string>& confirmed);
 
   // Both have nothing until all tables have been seen once.
   [[nodiscard]] const std::optional<LocalTables>& local_tables() const { return local_tables_; }
@@ -41,11 +44,13 @@ class TableSurvey {
   [[nodiscard]] LocalTables list_local_tables(const std::string& modes) const;
 
   TableStore store_;
+  Samples samples_;
   std::map<std::string, SchemaSurvey> schemas_;
   std::string last_visited_;
   std::optional<LocalTables> local_tables_;
   std::optional<Definitions> definitions_;
   Clock::time_point next_run_{}, next_expiry_{};
+  Clock::time_point busy_until_{};  // when a pass last left tables unread
   Topic trouble_;
 };
 

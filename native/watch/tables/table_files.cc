@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <array>
+#include <fstream>
 #include <string_view>
 #include <system_error>
 
 #include <fcntl.h>
 #include <sys/stat.h>
+#include <boost/algorithm/string/predicate.hpp>
 
 namespace plan::watch {
 namespace {
@@ -42,13 +44,36 @@ Result<std::map<std::string, FileTime>> list_schemas(const std::filesystem::path
   return schemas;
 }
 
+FileTime installed_at(const std::filesystem::path& datadir) {
+  struct statx status {};
+  const bool found = ::statx(AT_FDCWD, (datadir / "mysql/db.frm").c_str(), 0, STATX_CTIME, &status) == 0;
+  return found ? time_of(status.stx_ctime) : FileTime{};
+}
+
+// An application may repeat a failing CREATE all day, which says nothing about this member.
+bool has_failed_alter(const std::filesystem::path& datadir, FileTime after) {
+  constexpr std::size_t kMaxBytes = 4096;
+  bool found = false;
+  const Status listed = each_file(datadir, [&](const std::string& name, const struct statx& status) {
+    if (found || !name.starts_with("GRA_") || !S_ISREG(status.stx_mode) || time_of(status.stx_mtime) <= after) return;
+    std::string text(kMaxBytes, '\0');
+    std::ifstream(datadir / name, std::ios::binary).read(text.data(), kMaxBytes);
+    found = boost::algorithm::icontains(text, "alter ") || boost::algorithm::icontains(text, " index ");
+  });
+  return listed && found;
+}
+
 Result<std::map<std::string, TableFile>> list_tables(const std::filesystem::path& schema) {
   std::map<std::string, TableFile> tables;
   const Status listed = each_file(schema, [&](const std::string& name, const struct statx& status) {
     TableFile& table = tables[name.substr(0, name.find_first_of("#."))];  // a partition is TABLE#P#NAME.ibd
     if (name.ends_with(".frm")) {
-      table.changed = time_of(status.stx_ctime);
-      table.was_moved = table.changed != time_of(status.stx_mtime);
+      table.written = time_of(status.stx_mtime);
+      table.was_moved = table.written != time_of(status.stx_ctime);
+    }
+    if (name.ends_with(".frm") || name.ends_with(".TRG")) {
+      table.changed = std::max(table.changed, time_of(status.stx_ctime));
+      table.has_triggers |= name.ends_with(".TRG");
     }
     if (name.ends_with(".par")) table.partitioned = true;
     if (name.ends_with(".ibd") || name.ends_with(".isl")) {
@@ -57,7 +82,7 @@ Result<std::map<std::string, TableFile>> list_tables(const std::filesystem::path
     }
   });
   if (!listed) return listed.error();
-  std::erase_if(tables, [](const auto& table) { return table.second.changed == FileTime{}; });
+  std::erase_if(tables, [](const auto& table) { return table.second.written == FileTime{}; });
   return tables;
 }
 
