@@ -35,9 +35,9 @@ module PuppetX
           Backup::RequestedRun.new(config, @progress, @id).call.slice(*BACKUP_FIELDS)
         end
 
-        # The cluster names its writer after a schema change (plans/cluster/status/migrations.plan).
+        # Only the comparisons that the cluster begins by itself have options (plans/cluster/status/migrations.plan).
         def compare
-          found = @options.key?('writer') ? check_migration : compare_all
+          found = @options.empty? ? compare_all : check_migration
           lists = found.slice('differences', 'unchecked')
           lists.values.flatten.each { |text| Puppet.notice(text) }
           short = lists.transform_values { |texts| shortened(texts) }
@@ -75,15 +75,14 @@ module PuppetX
         end
 
         def compare_all
-          findings = Comparison::Findings.new
-          comparison.call(sources: findings.sources) do |tally, outline_only, shared|
-            found = tally.findings_of(@request['member']) { |key| shared['sources'][key] }
-            findings.record(found, tally.pending, outline_only: outline_only)
+          comparison.call do |tally, outline_only|
+            found = tally.findings_of(@request['member'])
+            Comparison::Findings.new.record(found, tally.pending, outline_only: outline_only)
           end
         end
 
         def check_migration
-          Comparison::MigrationCheck.new(comparison, server.datadir).call(@request['member'], @options['writer'])
+          Comparison::MigrationCheck.new(comparison, server.datadir).call(@options)
         end
 
         def shortened(texts)

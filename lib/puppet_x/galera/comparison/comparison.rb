@@ -1,6 +1,5 @@
 # frozen_string_literal: true
 
-require 'set'
 require_relative '../system/command'
 require_relative 'barrier'
 require_relative '../mariadb/description'
@@ -25,52 +24,71 @@ module PuppetX
       OUTLINE_NOTE = 'only columns, indexes and rows were compared, because the members have different versions of ' \
                      'MariaDB or of this module'
 
+      attr_reader :server, :exchange
+
       # +id+ names this comparison, and +members+ all who take part, among them +member+.
       def initialize(server, progress, id:, member:, members:)
         @server = server
         @progress = progress
         @members = members
-        @shared = {}
-        @without_rows = []
+        @snapshots = 0
         @exchange = Exchange.new(server, id: id, member: member, members: members, limits: LIMITS)
         @barrier = Barrier.new(server, @exchange, LIMITS.gate)
       end
 
-      # {'tables' => how many were compared, 'differences' => texts, 'unchecked' => texts, 'seqno' => of round 1,
-      # 'notes' => texts}. Yields the finished Tally, whether it has only the outline of the Description, and what all
-      # members have given as +only+ and +sources+ (see Findings).
-      #
-      # +only+ has lists. The members then compare the 'rows' or only the 'definition' of the tables that any of them
-      # names there, and nothing else.
-      def call(only: nil, sources: {})
-        check_server
-        @exchange.open(->(names) { report("waiting for #{names.join(', ')}") }) do
-          @exchange.post('format', [Description::FORMAT, @server.status.version.to_s[/[\d.]+/]])
-          @exchange.post('sources', sources)
-          tally = Tally.new(only && agree_on_tables(only))
-          seqno = run_rounds(tally)
-          yield tally, outline_only?, @shared.merge('sources' => all_sources) if block_given?
-          tally.to_h.merge('seqno' => seqno, 'notes' => outline_only? ? [OUTLINE_NOTE] : [])
+      # Compares everything. {'tables' => how many were compared, 'differences' => texts, 'unchecked' => texts,
+      # 'seqno' => of round 1, 'notes' => texts}. Yields the finished Tally, and whether it has only the outline of the
+      # Description.
+      def call
+        together do
+          tally = compare { Description.read(@server) { tick('listing the tables') } }
+          yield tally, outline_only? if block_given?
+          summary(tally)
         end
       end
 
+      # In the block, all members must call `compare` and `in_snapshot` in the same order.
+      def together
+        check_server
+        @exchange.open(->(names) { report("waiting for #{names.join(', ')}") }) do
+          @exchange.post('format', [Description::FORMAT, @server.status.version.to_s[/[\d.]+/]])
+          yield
+        end
+      end
+
+      # Returns the finished Tally. The block reads {key => entry}; after round 1 it gets the keys that are left.
+      def compare(&catalog)
+        Tally.new.tap { |tally| round(tally, &catalog) until tally.finished? }
+      end
+
+      # Yields a session in a snapshot that all members have taken at the same seqno, and a name for that step.
+      def in_snapshot
+        number = @snapshots += 1
+        Session.open(@server) do |session|
+          session.query(Scan::SETTINGS)
+          seqno = snapshot(session, number)
+          @first_seqno ||= seqno
+          yield session, number
+        end
+      end
+
+      def summary(tally)
+        tally.to_h.merge('seqno' => @first_seqno, 'notes' => outline_only? ? [OUTLINE_NOTE] : [])
+      end
+
+      # Known once all members have begun. Even a minor release of MariaDB may print a definition differently.
+      def outline_only?
+        @formats ||= @exchange.read('format').values_at(*@members).uniq
+        @formats.size > 1
+      end
+
+      # To be called often during long work
+      def tick(text)
+        @exchange.keep_alive
+        report(text)
+      end
+
       private
-
-      def agree_on_tables(own)
-        @shared = @exchange.gather('tables', own).values.reduce { |all, one| all.merge(one) { |_, a, b| a | b } }
-        @without_rows = (@shared['definition'] - @shared['rows']).to_set
-        @shared['rows'] | @shared['definition']
-      end
-
-      def all_sources
-        @exchange.read('sources').values.reduce({}, :merge).select { |_, source| @members.include?(source) }
-      end
-
-      def run_rounds(tally)
-        seqnos = []
-        seqnos << round(seqnos.size + 1, tally) until tally.finished?
-        seqnos.first
-      end
 
       # With wsrep_on = OFF, our own writes would make the members differ.
       def check_server
@@ -84,14 +102,13 @@ module PuppetX
         raise Puppet::Error, "the database server runs with wsrep_on = OFF; run 'SET GLOBAL wsrep_on = ON' there"
       end
 
-      def round(number, tally)
-        before = catalog
-        seqno, checksums = Session.open(@server) do |session|
-          session.query(Scan::SETTINGS)
-          [snapshot(session, number), scan(session, before.values_at(*keys(tally, before)).compact, number)]
+      def round(tally)
+        before = yield tally.pending
+        again = 'checking again: ' if tally.pending
+        checksums = in_snapshot do |session|
+          Scan.new(session, before.values_at(*keys(tally, before)).compact).call { |text| tick("#{again}#{text}") }
         end
-        tally.add(@exchange.gather("#{number} results", results(before, catalog, checksums, tally)))
-        seqno
+        tally.add(@exchange.gather("#{@snapshots} results", results(before, yield(tally.pending), checksums, tally)))
       end
 
       def keys(tally, *catalogs)
@@ -99,16 +116,6 @@ module PuppetX
 
         all = catalogs.flat_map(&:keys).uniq
         outline_only? ? all.select { |key| Description.outline?(key) } : all
-      end
-
-      # Known after the first barrier. Even a minor release of MariaDB may print a definition differently.
-      def outline_only?
-        @formats ||= @exchange.read('format').values_at(*@members).uniq
-        @formats.size > 1
-      end
-
-      def catalog
-        Description.read(@server) { tick('listing the tables') }
       end
 
       def snapshot(session, number)
@@ -120,12 +127,6 @@ module PuppetX
                              "try again when 'puppet galera status' shows no lag and no running backup"
       end
 
-      def scan(session, tables, number)
-        unread, read = tables.partition { |table| @without_rows.include?(table.key) }
-        checksums = Scan.new(session, read).call { |text| tick(number == 1 ? text : "checking again: #{text}") }
-        checksums.merge(unread.to_h { |table| [table.key, {}] })
-      end
-
       # A snapshot does not cover definitions, so a table counts only if it was the same before and after the round.
       def results(before, after, checksums, tally)
         keys(tally, before, after).each_with_object({}) do |key, all|
@@ -134,11 +135,6 @@ module PuppetX
           stable = before[key]&.version == after[key]&.version
           all[key] = stable ? before[key].summary.merge(checksums.fetch(key, Scan::SKIPPED)) : Scan::CHANGED
         end
-      end
-
-      def tick(text)
-        @exchange.keep_alive
-        report(text)
       end
 
       def report(text)

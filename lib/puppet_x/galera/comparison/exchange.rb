@@ -24,7 +24,7 @@ module PuppetX
         POLL = 0.1
 
         # +id+ is safe in SQL.
-        attr_reader :id
+        attr_reader :id, :member
 
         def initialize(server, id:, member:, members:, limits:)
           raise ArgumentError, "#{member} is not among #{members.join(', ')}" unless members.include?(member)
@@ -91,6 +91,7 @@ module PuppetX
           name, reason = read('failed').first
           raise Puppet::Error, "the comparison failed on #{name}: #{reason}" if name
 
+          check_component
           check_heartbeats(read('alive'))
         end
 
@@ -113,6 +114,14 @@ module PuppetX
           (COLUMNS.keys - present).each do |table|
             @session.query("CREATE TABLE IF NOT EXISTS #{table} (#{COLUMNS[table]}) ENGINE = InnoDB")
           end
+        end
+
+        # An arbitrator has no address for clients.
+        def check_component
+          addresses = @session.query("SHOW GLOBAL STATUS LIKE 'wsrep\\_incoming\\_addresses'").dig(0, 1)
+          return if addresses.to_s.split(',').count { |address| address != '' } >= @members.size
+
+          raise Puppet::Error, "a member has left the cluster; try again when 'puppet galera status' shows the change"
         end
 
         # Our own heartbeat has just been committed, and with it all earlier writes of the others. So a member that

@@ -3,6 +3,8 @@
 require 'json'
 require_relative '../mariadb/description'
 require_relative '../member/status_file'
+require_relative 'differences'
+require_relative 'unverified_tables'
 
 module PuppetX
   module Galera
@@ -17,6 +19,7 @@ module PuppetX
 
         def initialize(directory: Background::StatusFile::DIRECTORY)
           @file = Background::StatusFile.new('findings', directory: directory)
+          @differences = Differences.new(directory: directory)
         end
 
         # +found+: see Tally#findings_of. +undecided+: the keys of tables that the comparison could not check.
@@ -25,21 +28,13 @@ module PuppetX
             undecided.include?(one['key']) || (outline_only && !Description.outline?(one['key']))
           end
           write(kept + found)
+          @differences.outdate
           Durable.unlink(REQUEST)
         end
 
-        # After a comparison of only the tables +examined+
-        def amend(found, examined)
-          write(found + tables.reject { |one| examined.include?(one['key']) })
-        end
-
-        # By the key of a table, the member whose data this one is to get
-        def sources
-          tables.select { |one| one['source'] }.to_h { |one| [one['key'], one['source']] }
-        end
-
-        def clear
+        def clear(marks = UnverifiedTables.new)
           @file.remove
+          @differences.clear(marks)
           Durable.unlink(REQUEST)
         end
 
@@ -53,7 +48,7 @@ module PuppetX
         def write(findings)
           return @file.remove if findings.empty?
 
-          all = findings.sort_by.with_index { |one, at| [one['source'] ? 0 : 1, one['replicated'] ? 0 : 1, at] }
+          all = findings.sort_by.with_index { |one, at| [one['replicated'] ? 0 : 1, at] }
           bytes = 0
           @file.write('tables' => all.take_while { |one| (bytes += JSON.generate(one).bytesize) <= MAX_BYTES },
                       'count' => all.size)

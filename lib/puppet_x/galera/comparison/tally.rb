@@ -12,9 +12,8 @@ module PuppetX
         # Rounds in a row that may pass without deciding any table
         IDLE_ROUNDS = 4
 
-        # +keys+: of the tables to compare; nil for all.
-        def initialize(keys = nil)
-          @keys = @pending = keys
+        def initialize
+          @pending = nil
           @suspects = {}
           @changes = Hash.new(0)
           @decided = {}
@@ -25,11 +24,6 @@ module PuppetX
         # end the snapshot again.
         def pending
           @pending&.sort_by { |key| [@changes[key], key] }
-        end
-
-        # Those of +keys+ that are decided or dropped
-        def examined
-          @keys - pending
         end
 
         def finished?
@@ -52,21 +46,20 @@ module PuppetX
         end
 
         # The tables that +member+ cannot read, or in which it is not with a majority. 'rivals': without a majority,
-        # the members that differ from it. For a key, the block may name a 'source': a member that counts as right,
-        # whatever the majority has.
-        def findings_of(member, &sources)
+        # the members that differ from it.
+        def findings_of(member)
           reportable.filter_map do |key, found|
-            source = sources&.call(key)
-            finding = kind(found) == :unreadable ? damage(key, found, member) : deviation(key, found, member, source)
+            finding = kind(found) == :unreadable ? damage(key, found, member) : deviation(key, found, member)
             finding && { 'key' => key, 'table' => Table.name_of(key), 'replicated' => true, 'rivals' => [], **finding }
           end
         end
 
-        # One member of a majority that has the same definition of this table. nil if only its rows differ.
-        def with_common_definition(key)
-          found = definitions(@decided.fetch(key))
-          sides = found.keys.group_by { |name| found[name] }.values
-          sides.find { |names| names.size * 2 > found.size }&.min if sides.size > 1
+        # By the key of each table that is not equal: its 'sides', each a list of members that agree, and a 'text'
+        def differences
+          @decided.reject { |_, found| kind(found) == :equal }.to_h do |key, found|
+            text = kind(found) == :unreadable ? read_errors(key, found) : difference(key, found)
+            [key, { 'sides' => found.keys.sort.group_by { |name| found[name] }.values, 'text' => text }]
+          end
         end
 
         private
@@ -87,18 +80,12 @@ module PuppetX
           { 'text' => read_errors(key, found), 'everywhere' => found.values.all? { |result| result['error'] } }
         end
 
-        def deviation(key, found, member, source)
-          values = kind(found) == :rows ? found : definitions(found)
-          return deviation_from_majority(key, found, member, values) unless source && replicated?(found)
-
-          { 'text' => difference(key, found), 'source' => source } if values[member] != values[source]
-        end
-
         def replicated?(found)
           kind(found) != :rows || engine(found) == 'InnoDB'
         end
 
-        def deviation_from_majority(key, found, member, values)
+        def deviation(key, found, member)
+          values = kind(found) == :rows ? found : definitions(found)
           majority = values.values.tally.find { |_, count| count * 2 > values.size }
           return if majority && majority.first == values[member]
 

@@ -1,5 +1,9 @@
 # frozen_string_literal: true
 
+require 'digest'
+require 'fileutils'
+require_relative '../system/durable'
+
 module PuppetX
   module Galera
     class Comparison
@@ -16,18 +20,36 @@ module PuppetX
 
         # The keys of the tables, by what must be compared: 'rows' or only the 'definition'.
         def claim
-          each_mark('*.{rows,definition}') { |path| File.rename(path, "#{path}.claimed") }
-          %w[rows definition].to_h { |what| [what, each_mark("*.#{what}.claimed") { |path| File.read(path) }] }
+          each_file('{unverified,changed}/*.{rows,definition}') { |path| File.rename(path, "#{path}.claimed") }
+          %w[rows definition].to_h do |what|
+            [what, each_file("{unverified,changed}/*.#{what}.claimed") { |path| File.read(path) }]
+          end
         end
 
-        def release(keys)
-          each_mark('*.claimed') { |path| File.unlink(path) if keys.include?(File.read(path)) }
+        # Marks these tables for the next comparison.
+        def keep(keys)
+          keys.each do |key|
+            FileUtils.mkdir_p(File.join(@directory, 'unverified'))
+            Durable.write(File.join(@directory, 'unverified', "#{Digest::SHA256.hexdigest(key)}.rows"), key,
+                          mode: 0o600)
+          end
+        end
+
+        # The +differing+ tables are compared again anyway, so their samples need not start a further job.
+        def release(differing)
+          each_file('{unverified,changed}/*.claimed') { |path| File.unlink(path) }
+          each_file('sampled/*.rows') { |path| File.unlink(path) if differing.include?(File.read(path)) }
+        end
+
+        # By the key of a table, the columns that recent DDL may have filled. Their names are in hexadecimal.
+        def filled_columns
+          each_file('filled/*.columns') { |path| File.read(path).split }.to_h { |key, *columns| [key.to_s, columns] }
         end
 
         private
 
-        def each_mark(pattern)
-          Dir.glob("{unverified,changed}/#{pattern}", base: @directory).filter_map do |name|
+        def each_file(pattern)
+          Dir.glob(pattern, base: @directory).filter_map do |name|
             yield File.join(@directory, name)
           rescue Errno::ENOENT
             nil # the watcher has just removed it for its age

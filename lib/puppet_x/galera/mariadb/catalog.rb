@@ -22,16 +22,24 @@ module PuppetX
         # MariaDB 10.5 calls utf8mb3 utf8.
         COLUMNS = "SELECT #{KEY}, HEX(COLUMN_NAME), DATA_TYPE, IS_GENERATED, HEX(COLUMN_TYPE), IS_NULLABLE, " \
                   "HEX(COLUMN_DEFAULT), HEX(GENERATION_EXPRESSION), REPLACE(COLLATION_NAME, 'utf8mb3_', 'utf8_') " \
-                  "FROM information_schema.COLUMNS #{WITH_SYSTEM} ORDER BY ORDINAL_POSITION"
+                  "FROM information_schema.COLUMNS #{WITH_SYSTEM}"
         INDEXES = "SELECT #{KEY}, HEX(INDEX_NAME), SEQ_IN_INDEX, HEX(COLUMN_NAME), SUB_PART, NON_UNIQUE " \
                   "FROM information_schema.STATISTICS #{WITH_SYSTEM}"
 
         module_function
 
-        # {key => Table}. Yields while it waits.
-        def read_in(session, &tick)
-          answers = [SCHEMAS, TABLES, COLUMNS, INDEXES].map { |sql| session.query(sql, timeout: nil, &tick) }
+        # {key => Table}. Yields while it waits. +names+: the key of the only schema or table to read.
+        def read_in(session, names = nil, &tick)
+          only = " AND #{condition(names)}" if names
+          queries = ["#{SCHEMAS}#{" AND #{condition(names[/\h+/], %w[SCHEMA_NAME])}" if names}", "#{TABLES}#{only}",
+                     "#{COLUMNS}#{only} ORDER BY ORDINAL_POSITION", "#{INDEXES}#{only}"]
+          answers = queries.map { |sql| session.query(sql, timeout: nil, &tick) }
           tables_of(*answers).to_h { |table| [table.key, table] }.sort.to_h
+        end
+
+        # With constant names, the server opens no other table.
+        def condition(key, columns = %w[TABLE_SCHEMA TABLE_NAME])
+          key.split('.').zip(columns).map { |hex, column| "#{column} = _utf8 X'#{hex}'" }.join(' AND ')
         end
 
         def tables_of(schemas, tables, *parts)

@@ -33,17 +33,17 @@ module PuppetX
                  .merge(tables.to_h { |table| ["definition:#{table.key}", create_statement(table)] })
         end
 
-        private
-
-        def query(statement)
-          @session.query(Sql.guarded(statement), timeout: nil) { @tick.call }
-        end
-
         def create_statement(table)
           show = "SET STATEMENT sql_mode = '#{Exclusions::SQL_MODE}', sql_quote_show_create = ON " \
                  "FOR SHOW CREATE TABLE #{Table.quoted(table.key)}"
           text = query(show).join("\t").sub(Exclusions::COUNTER, '')
           table.type == 'SEQUENCE' ? text + query(show.sub('CREATE TABLE', 'CREATE SEQUENCE')).join : text
+        end
+
+        private
+
+        def query(statement)
+          @session.query(Sql.guarded(statement), timeout: nil) { @tick.call }
         end
 
         # The key comes last, so that no text of a user can pass for the end of the answer. The system table has an

@@ -38,8 +38,13 @@ module PuppetX
         end
 
         # {key => entry} of a member, during DDL. Yields while it waits.
-        def self.read(server, attempts = ATTEMPTS, &tick)
-          Session.new(server, raw: false).until_closed { |session| read_in(session, &tick) }
+        def self.read(server, &tick)
+          despite_ddl(server) { |session| read_in(session, &tick) }
+        end
+
+        # Yields a session that escapes its values, and another one if DDL aborts that.
+        def self.despite_ddl(server, attempts = ATTEMPTS, &block)
+          Session.new(server, raw: false).until_closed(&block)
         rescue Session::Failed => e
           ABORTED_BY_DDL.include?(e.number.to_i) && (attempts -= 1).positive? ? retry : raise
         end

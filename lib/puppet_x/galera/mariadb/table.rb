@@ -78,10 +78,18 @@ module PuppetX
         # Gives the number of rows and a sum of their hashes, which depends neither on their order nor on a key. With
         # XOR, equal rows would cancel out. CHECKSUM TABLE depends on the row format and the release.
         def checksum_query
-          values = columns.reject { |_, _, generated| generated == 'ALWAYS' }.map { |name, kind| value(name, kind) }
-          hash = "MD5(CONCAT_WS(',', #{["''", *values].join(', ')}))"
-          "SELECT SQL_NO_CACHE COUNT(*) AS galera_comparison, SUM(CAST(CONV(LEFT(#{hash}, 16), 16, 10) AS UNSIGNED)) " \
+          "SELECT SQL_NO_CACHE COUNT(*) AS galera_comparison, SUM(#{row_hash}) " \
             "FROM #{self.class.quoted(key)}#{' FOR SYSTEM_TIME ALL' if key.start_with?('history:')}"
+        end
+
+        # An expression that gives 64 bits for each row
+        def row_hash(of = stored_columns)
+          values = of.map { |name, kind| value(name, kind) }
+          "CAST(CONV(LEFT(MD5(CONCAT_WS(',', #{["''", *values].join(', ')})), 16), 16, 10) AS UNSIGNED)"
+        end
+
+        def stored_columns
+          columns.reject { |_, _, generated| generated == 'ALWAYS' }
         end
 
         private

@@ -33,15 +33,9 @@ RSpec.describe PuppetX::Galera::Comparison::Tally do
     expect(tally.to_h['differences']).to eq(['`s`.`t` has other rows on db3 (count 5) than on db1, db2 (count 5)'])
   end
 
-  it 'judges against a source, also if that is in the minority' do
+  it 'gives the sides of each difference' do
     2.times { round table(1), table(2), table(2) }
-    found = %w[db1 db2 db3].map { |name| tally.findings_of(name) { 'db1' }.map { |one| one['source'] } }
-    expect(found).to eq([[], ['db1'], ['db1']])
-  end
-
-  it 'names no source for rows that do not replicate' do
-    2.times { round table(1, engine: 'Aria'), table(2, engine: 'Aria') }
-    expect(tally.findings_of('db2') { 'db1' }).to match([include('replicated' => false, 'rivals' => ['db1'])])
+    expect(tally.differences).to match(key => include('sides' => [%w[db1], %w[db2 db3]]))
   end
 
   it 'forgets a difference that DDL may have caused' do
