@@ -137,7 +137,8 @@ Puppet::Type.type(:galera_member).provide(:mariadb) do
   end
 
   def clearance
-    copies = PuppetX::Galera::KeptCopies.new(datadir, server: server, directory: resource[:keep_in])
+    copies = PuppetX::Galera::KeptCopies.new(datadir, server: server, directory: resource[:keep_in],
+                                                      rebuild: resource[:rebuild])
     PuppetX::Galera::Gate::Clearance.new(datadir, verdict: PuppetX::Galera::Gate::Verdict.new(datadir, unit, server),
                                                   copies: copies, replace: resource.full_transfer?,
                                                   keep: resource[:keep])

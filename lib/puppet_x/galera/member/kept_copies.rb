@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require 'fileutils'
 require_relative '../system/account_files'
 require_relative '../system/bytes'
 require_relative '../system/disk'
@@ -20,13 +21,18 @@ module PuppetX
       SUFFIX = '.diverged-'
       # Of a copy that has only the tables that Galera does not replicate
       PARTIAL = '-local-tables'
+      # Of a copy from a rebuild that the cluster has begun by itself. That member had no rows of its own as far as a
+      # comparison shows, so the next copy takes its place.
+      REPAIR = '-repair'
       UNFINISHED = 'unfinished'
       # A member that is rejected again and again needs an operator, not more copies.
       MOST = 3
       COPY_TIMEOUT = Command::Stall.new(3600).freeze
 
       # +server+: its settings may put files elsewhere. +directory+: where copies go, if not beside the data.
-      def initialize(datadir, server: nil, directory: nil)
+      # +rebuild+: the id of the one for which a copy is made (plans/cluster/repairs.plan).
+      def initialize(datadir, server: nil, directory: nil, rebuild: nil)
+        @suffix = rebuild.to_s.start_with?('repair.') ? REPAIR : ''
         @datadir = datadir
         @server = server
         @directory = directory
@@ -42,19 +48,22 @@ module PuppetX
 
       # Raises NotKept unless another copy fits. Without +clean+ it removes no unfinished copy, which may be in use.
       def check(clean: true)
-        whole = paths.reject { |path| path.end_with?(PARTIAL) }
-        raise NotKept, "there are #{whole.size} copies already, the oldest in #{whole.first}" if whole.size >= MOST
+        whole = paths.reject { |path| path.end_with?(PARTIAL, REPAIR) }
+        if whole.size >= MOST && @suffix != REPAIR
+          raise NotKept, "there are #{whole.size} copies already, the oldest in #{whole.first}"
+        end
 
-        check_room(entries + external.values, clean: clean)
+        check_room(entries + external.values, clean: clean, freed: repair_copies)
       end
 
       # Returns the path of the new copy, which is on disk by then. No server may run meanwhile.
       def make
         check
+        remove_repair_copies
         create do
           copy_entries
           copy_external
-          publish('')
+          publish(@suffix)
         end
       end
 
@@ -99,13 +108,33 @@ module PuppetX
         Gate::ExternalFiles.of(source, @server)
       end
 
+      def repair_copies
+        paths.select { |path| path.end_with?(REPAIR) && File.identical?(File.dirname(path), place) }
+      end
+
+      def remove_repair_copies
+        repair_copies.each do |path|
+          folder.remove(path)
+          FileUtils.rm_f(File.join(parent, File.basename(path))) # its link
+          Puppet.notice("removed #{path}, the copy from an earlier repair")
+        end
+      rescue SystemCallError, AdvisedError => e
+        raise NotKept, e.message
+      end
+
       # du fails for a file that a running server removes meanwhile, and still prints the total.
-      def check_room(files, clean: true)
+      def size_of(files)
+        return 0 if files.empty?
+
+        Command.run('du', '--summarize', '--total', '--block-size=1', '--dereference-args', '--', *files,
+                    timeout: COPY_TIMEOUT).out.lines.last.to_i
+      end
+
+      def check_room(files, clean: true, freed: [])
         folder.remove(unfinished) if clean
-        room = [Disk.room(place), 0].max
+        room = [Disk.room(place) + size_of(freed), 0].max
         folder.check
-        needed = Command.run('du', '--summarize', '--total', '--block-size=1', '--dereference-args', '--', *files,
-                             timeout: COPY_TIMEOUT).out.lines.last.to_i
+        needed = size_of(files)
         return if needed <= room
 
         raise NotKept, "a copy needs #{Backup::Bytes.text(needed)}, and #{place} has room for " \

@@ -45,6 +45,14 @@ RSpec.describe PuppetX::Galera::KeptCopies do
     expect { copies.make }.to raise_error(described_class::NotKept, /3 copies already, the oldest in .*-1/)
   end
 
+  it 'keeps one copy from automatic repairs, which neither meets the limit nor counts for it' do
+    old = %w[1 2 3 4-repair].map { |time| "#{directory}/my [data].diverged-#{time}".tap { |path| Dir.mkdir(path) } }
+    made = described_class.new(PuppetX::Galera::Datadir.new("#{directory}/my [data]"), rebuild: 'repair.0.1').make
+    expect([made, copies.paths.sort]).to match([end_with('-repair'), [*old.first(3), made].sort])
+    Dir.rmdir(old.first)
+    expect([copies.make, *old[1, 2]]).to match_array(copies.paths)
+  end
+
   it 'includes the files that lie outside, and lists a copy in another directory until that is removed' do
     data = "#{directory}/my [data]"
     FileUtils.mkdir(%w[fast logs kept].map { |name| "#{directory}/#{name}" })
