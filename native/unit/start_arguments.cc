@@ -10,14 +10,20 @@
 namespace plan::unit {
 namespace {
 
-// In an option file, the size would replace all provider options of another file. It suits only the data's disk.
-void add_gcache_size(const StartFacts& facts, const std::string& provider_options, Start& start) {
-  if (!facts.gcache_megabytes || !facts.settings.values.contains("wsrep-provider-options")) return;
-  for (const char* own : {"gcache.size", "gcache.dir", "gcache.name"}) {
-    if (datadir::provider_option(provider_options, own)) return;
+// In an option file, these would replace all provider options of another file. The site's own values stay.
+void add_provider_options(const StartFacts& facts, const std::string& own, Start& start) {
+  if (!facts.settings.values.contains("wsrep-provider-options")) return;
+  const auto is_set = [&](const char* name) { return datadir::provider_option(own, name).has_value(); };
+  std::string added;
+  // The size suits only the data's disk.
+  if (facts.gcache_megabytes && !is_set("gcache.size") && !is_set("gcache.dir") && !is_set("gcache.name")) {
+    added += "gcache.size=" + std::to_string(*facts.gcache_megabytes) + "M;";
   }
-  start.arguments.push_back("--wsrep-provider-options=gcache.size=" + std::to_string(*facts.gcache_megabytes) + "M" +
-                            (provider_options.empty() ? "" : ";") + provider_options);
+  // A write that has succeeded on one member wins a vote, since its client may have got the acknowledgement.
+  if (!is_set("gcs.vote_policy")) added += "gcs.vote_policy=1;";
+  if (added.empty()) return;
+  if (own.empty()) added.pop_back();
+  start.arguments.push_back("--wsrep-provider-options=" + added + own);
 }
 
 // native/durable_gcache has the library.
@@ -51,7 +57,7 @@ void fit_buffer_pool(const StartFacts& facts, Start& start) {
 
 void add_member_settings(const StartFacts& facts, Start& start) {
   const std::string provider_options = facts.settings.value("wsrep-provider-options");
-  add_gcache_size(facts, provider_options, start);
+  add_provider_options(facts, provider_options, start);
   preload_gcache_library(facts, start);
   // MariaDB 10.5 has no wsrep_mode.
   if (facts.refuses_local_writes) {

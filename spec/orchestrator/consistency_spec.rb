@@ -1,62 +1,50 @@
 # frozen_string_literal: true
 
-require_relative '../support/staged_cluster'
+require_relative '../support/consistency_context'
 
-# Fake members and the real daemon. tools/test-consistency has the real servers and watchers.
 RSpec.describe 'What the cluster does to keep its members equal' do
   all = StagedCluster::ALL
   no_tables = { names: [], count: 0 }.freeze
 
-  before(:all) { @daemon = ReusableDaemon.new }
-  after(:all) { @daemon.stop }
-
-  let(:parameters) { {} }
-  let!(:cluster) { StagedCluster.new(@daemon, **parameters) }
-
-  def report(numbers, release: '10.11.19', local_writes: 'allowed')
-    Array(numbers).each { |number| cluster.member(number).synced(release: release, local_writes: local_writes) }
-  end
-
-  def upgrade(numbers)
-    Array(numbers).each { |number| cluster.member(number).join(module_release: '0.9.0') }
-    report(numbers)
-  end
-
-  # db1 is the writer.
-  def see(numbers, details: {}, **more)
-    Array(numbers).each do |number|
-      cluster.see(number, details: { duties: {}, codes: [], **details }, writer_checked: true,
-                          health_port: 'available', writer: number == 1 ? 'writer' : 'candidate', **more)
-    end
-  end
-
-  def outlook
-    cluster.member(1).outlook
-  end
-
-  def await_outlook(*keys)
-    cluster.members.await { outlook.dig(*keys) }
-    outlook.dig(*keys)
-  end
-
-  def outlook_when_shown(code)
-    cluster.await_review
-    expect(entry(code)).not_to be_nil
-    outlook
-  end
-
-  def entry(code)
-    cluster.entries.find { |one| one['code'] == code }
-  end
-
-  def verdicts
-    cluster.members.overview['members'].map { |row| row['verdicts'] }
-  end
+  include_context 'with members that report their tables'
 
   it 'says what becomes of a member that Galera has voted out, before its agent has run' do
     see([1, 2], cluster_size: 2)
     see(3, cluster_status: 'Disconnected', local_state: 'Inconsistent', cluster_size: 0)
     expect(entry('member_down')['next']).to include('keeps its data aside and rejoins', 'names the table')
+  end
+
+  describe 'a vote that the writer has won' do
+    def lose_vote(numbers)
+      see(numbers, server: 'held', sql: 'none')
+      cluster.await_review
+      numbers.each { |number| cluster.member(number).stopped(verdict: 'lost', kept_copies: ['/old']) }
+    end
+
+    def rejoin(numbers, copies)
+      numbers.each { |number| cluster.member(number).synced(kept_copies: copies) }
+      see(StagedCluster::ALL)
+    end
+
+    before { see(all) }
+
+    it 'degrades the cluster if most members have lost, until their copies are gone' do
+      lose_vote([2, 3])
+      expect(outlook).not_to include('disputed')
+      rejoin([2, 3], %w[/old /new])
+      expect(entry('majority_outvoted')).to include('health' => 'degraded', 'text' => %r{they are in /new\z})
+      rejoin([2], %w[/old])
+      expect(entry('majority_outvoted')['member']).to eq(cluster.name(3))
+      rejoin([3], %w[/old])
+      rejoin([2, 3], %w[/old /later])
+      expect(entry('majority_outvoted')).to be_nil
+    end
+
+    it 'leaves only a notice if one member has lost' do
+      lose_vote([3])
+      rejoin([3], %w[/old /new])
+      expect(cluster.entries.map { |one| one['code'] }).to eq(['kept_copy'])
+    end
   end
 
   { %w[diverged] => 'a full state transfer', %w[before-restore] => 'a restore',
@@ -135,155 +123,6 @@ RSpec.describe 'What the cluster does to keep its members equal' do
         expect([outlook['local_writes'], cluster.entries]).to eq(['allowed', []])
         see(1, details: { local_tables: { used: { names: ['`a`.`t`'], count: 3 }, unused: no_tables, remote: false } })
         expect(entry('unreplicated_tables')['text']).to start_with('the rows of 2 more on db1')
-      end
-    end
-  end
-
-  describe 'a migration' do
-    def see_difference(numbers, source: 1)
-      finding = { key: '61.74', table: '`a`.`t`', text: '`a`.`t` has other rows', source: cluster.name(source) }
-      closed = { level: 'no', code: 'comparison_failed' }
-      see(numbers, work: { findings: { tables: [finding], count: 1 } }, health_port: 'other_rows',
-                   details: { duties: { writer: closed, readers: closed } })
-    end
-
-    let(:upgraded) { all }
-
-    before do
-      upgrade(upgraded)
-      see(all)
-    end
-
-    it 'is compared against the writer, which keeps its duties' do
-      see(all, details: { unverified_tables: true })
-      expect(JSON.parse(await_outlook('jobs', 'compare', 'options'))).to eq('writer' => cluster.name(1))
-      expect(verdicts).to eq([false, true, true].map { |doubted| { 'unverified_tables' => doubted } })
-      expect(cluster.entries.map { |one| one['code'] }).to eq(['comparison_running'])
-    end
-
-    it 'is compared against the member that has written last, without a load balancer' do
-      { 1 => 5, 2 => 9, 3 => 0 }.each { |number, seqno| cluster.see(number, gauges: { last_own_write: seqno }) }
-      cluster.see(3, details: { unverified_tables: true })
-      expect(JSON.parse(await_outlook('jobs', 'compare', 'options'))).to eq('writer' => cluster.name(2))
-    end
-
-    def see_definitions(number, sum, seqnos, truncated: 5..5, changed: true)
-      gauges = { definitions: sum, definitions_from: seqnos.min, definitions_to: seqnos.max,
-                 truncated_after: truncated.begin, truncated_by: truncated.end }
-      see(number, gauges: gauges, details: { changed_tables: changed })
-    end
-
-    it 'is compared if the members have had different definitions at one seqno' do
-      see_definitions([1, 2], '7', 20..30)
-      see_definitions(3, '8', 5..19, changed: false)
-      expect(verdicts).to all(be_empty)
-      see_definitions(3, '8', 5..20, changed: false)
-      expect(verdicts).to eq([{}, { 'unverified_tables' => true }, { 'unverified_tables' => true }])
-      expect(await_outlook('jobs', 'compare', 'members')).to eq(FakeMembers::NAMES)
-    end
-
-    it 'leaves an older difference alone' do
-      see_definitions([1, 2], '7', 5..30, changed: false)
-      see_definitions(3, '8', 5..30, changed: false)
-      cluster.await_review
-      expect([outlook['jobs'], cluster.entries]).to eq([nil, []])
-    end
-
-    it 'is compared if a member has passed a TRUNCATE that it has not seen' do
-      see_definitions(1, '7', 5..19)
-      see_definitions([2, 3], '7', 5..30, truncated: 10..20)
-      expect(entry('comparison_running')).to be_nil
-      see_definitions(1, '7', 5..30, truncated: 19..25)
-      expect(entry('comparison_running')).to be_nil
-      see_definitions(1, '7', 5..20)
-      expect(entry('comparison_running')).not_to be_nil
-    end
-
-    context 'with a member of an earlier release' do
-      let(:upgraded) { [1, 2] }
-
-      it 'waits for that' do
-        see(1, details: { unverified_tables: true })
-        expect(outlook_when_shown('comparison_due')).not_to include('jobs')
-        expect(entry('comparison_due')['next']).to match(/db3\S* still has an earlier release/)
-      end
-    end
-
-    it 'degrades the cluster while it cannot be compared' do
-      see(1, details: { unverified_tables: true }, agent: 'disabled')
-      expect(outlook_when_shown('comparison_due')).not_to include('jobs')
-      expect(entry('comparison_due')).to include('health' => 'degraded', 'next' => /db1\S*: its agent is disabled/)
-    end
-
-    it 'is not compared again because one member finishes later' do
-      see(all, details: { unverified_tables: true })
-      id = await_outlook('jobs', 'compare', 'id')
-      running = { id: id, state: 'running', process: { alive: true } }
-      see(3, details: { unverified_tables: true }, work: { 'job-compare' => running })
-      see([1, 2], work: { 'job-compare' => { id: id, state: 'done' } })
-      expect(outlook_when_shown('comparison_running').dig('jobs', 'compare', 'id')).to eq(id)
-    end
-
-    it 'leaves the overview whole, whichever members run' do
-      finding = { key: '61.74', table: '`a`.`t`', text: '`a`.`t` has other rows', source: cluster.name(1) }
-      used = { used: { names: ['`a`.`m`'], count: 1 }, unused: no_tables, remote: false }
-      records = [{ details: { changed_tables: true } }, { details: { unverified_tables: true, local_tables: used } },
-                 { work: { findings: { tables: [finding], count: 1 } } }]
-      states = [{}, { server: 'down', sql: 'none', cluster_status: nil, local_state: nil }]
-      records.product(states.repeated_permutation(3).to_a) do |record, servers|
-        servers.each.with_index(1) { |state, number| cluster.see(number, **record, **state) }
-        cluster.await_review
-        expect(cluster.members.overview).to include('health' => /healthy|degraded|down/), "#{record} #{servers}"
-      end
-    end
-
-    it 'starts at most five jobs in ten minutes' do
-      ids = []
-      see(3, details: { unverified_tables: true })
-      5.times do
-        cluster.members.await { ![nil, *ids].include?(outlook.dig('jobs', 'compare', 'id')) }
-        ids << outlook.dig('jobs', 'compare', 'id')
-        see(all, details: { unverified_tables: true }, work: { 'job-compare' => { id: ids.last, state: 'failed' } })
-      end
-      expect(outlook_when_shown('comparison_due').dig('jobs', 'compare', 'id')).to eq(ids.last)
-    end
-
-    it 'has the members that differ rebuilt one at a time, the second from the first' do
-      see(3, work: { 'job-compare' => { id: 'migration.0.1', state: 'running', process: { alive: true } } })
-      see_difference(2)
-      expect(outlook_when_shown('comparison_failed')).not_to include('rebuilds') # db3 may differ, too
-
-      see_difference(3)
-      first, rebuild = await_outlook('rebuilds').first
-      expect(outlook_when_shown('comparison_failed')['rebuilds']).to match(first => include('from' => cluster.name(1)))
-      expect(cluster.entries.map { |one| one['code'] }).to eq(%w[comparison_failed] * 2)
-
-      see(FakeMembers::NAMES.index(first) + 1)
-      cluster.members[first].synced(rebuilt: rebuild['id'])
-      second = (FakeMembers::NAMES.drop(1) - [first]).first
-      expect(await_outlook('rebuilds', second)).to include('from' => first)
-    end
-
-    it 'rebuilds no member while the source is away, and compares again once that has lost a vote' do
-      cluster.see(1, server: 'failed', sql: 'none')
-      see_difference([2, 3])
-      expect(outlook_when_shown('comparison_failed')).not_to include('rebuilds', 'jobs')
-      expect(entry('comparison_failed')['next']).to start_with("bring back #{cluster.name(1)}")
-      cluster.member(1).stopped(verdict: 'outvoted')
-      expect(await_outlook('jobs', 'compare', 'members')).to eq(FakeMembers::NAMES.drop(1))
-    end
-
-    context 'when the site has accepted both checks' do
-      let(:parameters) do
-        { accepted_checks: [{ code: 'comparison_due' }, { code: 'comparison_failed', table: 'a.t' }] }
-      end
-
-      it 'leads to nothing, and the members serve' do
-        see(2, details: { unverified_tables: true })
-        see_difference(3)
-        cluster.await_review
-        expect(outlook).not_to include('rebuilds', 'jobs')
-        expect(verdicts).to match([{}, { 'unverified_tables' => false }, include('differs_from_writer' => false)])
       end
     end
   end

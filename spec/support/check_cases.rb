@@ -21,7 +21,7 @@ module CheckCases
     'it still does its work' => %w[agent_disabled agent_noop arbitrator_detached archiver_failed backup_failed
                                    client_certificate_expiring client_certificate_refused disk_low expiry_failed
                                    clear_text hosts_can_be_blocked member_crashes rehearsal_error replica_stopped
-                                   settings_reverted stop_delayed fence_unreadable member_copied]
+                                   settings_reverted stop_delayed fence_unreadable member_copied majority_outvoted]
   }.values.flatten.freeze
   # Of the clusters that are not declared as usual
   DECLARATIONS = {
@@ -85,6 +85,13 @@ module CheckCases
 
   DATA = {
     'own_rows' => -> { member(3).synced(seqno: 42, has_own_rows: true) },
+    'majority_outvoted' => lambda {
+      see([2, 3], **DOWN)
+      await_review
+      member(3).stopped(verdict: 'lost')
+      member(3).synced(seqno: 42, kept_copies: ['/var/lib/mysql.diverged-1'])
+      see(ALL)
+    },
     'replica_stopped' => -> { see(3, work: { 'replica-stopped' => {} }) },
     'zero_state_uuid' => -> { see(ALL, zero_uuid: true) },
     'cluster_went_back' => lambda {

@@ -74,7 +74,7 @@ Puppet::Type.newtype(:galera_observe) do
     | `components` | the last Primary components that the server was in, as `galera-watch` recorded them: an array of `Galera::Component` |
     | `departures` | the positions at which the server has left those components, by a stop, a crash or a lost link |
     | `kept_copies` | the copies of the data directory that were made before a full state transfer or a restore |
-    | `verdict` | why Galera has rejected the data: `outvoted` by a majority, `tied`, or `unclear` without a known vote; else undef |
+    | `verdict` | why Galera has rejected the data: `outvoted` by a majority, `lost` against a successful write, `tied`, or `unclear` without a known vote; else undef |
     | `rebuilt` | the id of the last rebuild for which `galera_member` has cleared the data, or undef |
     | `restore` | the last restore that was prepared on this node, as a `Galera::Job_state`; else undef |
     | `release` | the version of MariaDB, such as `10.11.19`: of the server if it answers, else of the installed program |
@@ -101,6 +101,7 @@ Puppet::Type.newtype(:galera_observe) do
     | `restart_refusal` | with `check_restart`, why the option files would keep a running server from being restarted |
     | `stunnel` | whether the program `stunnel` is installed, which rsync needs for encryption |
     | `self_signed` | `missing` if the self-signed certificate for clients has to be created; `unused` if a restart would give it to the server |
+    | `lacks_vote_policy` | whether a Synced server runs with Galera's own `gcs.vote_policy`, and no option of the site sets that |
     | `own_bind_address` | whether `config_file` has to leave `bind-address` to another option file |
     | `own_max_connect_errors` | whether an option file or an argument of the server sets a lower `max_connect_errors` than the module |
     | `own_sync_binlog` | whether an option file or an argument of the server sets `sync_binlog` to a value other than 1 |

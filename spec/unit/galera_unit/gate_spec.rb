@@ -80,7 +80,7 @@ RSpec.describe 'the gate before a full state transfer' do
     'a snapshot' => [{ 'galera-snapshot' => '' }, [], true, nil, 0],
     'a lost vote' => [served.merge(zero), lost, false, 'outvoted', 1],
     'a tied vote' => [served.merge(zero), tie, false, 'tied', 1],
-    'a vote that ended before all had voted' => [served.merge(zero), early, false, 'unclear', 1],
+    'a vote that ended before all had voted' => [served.merge(zero), early, false, 'lost', 1],
     'a tie after a vote that it won' => [served.merge(zero), lost.first(4) + tie, false, 'tied', 1],
     'a vote whose log is gone' => [served.merge(zero), [], false, 'unclear', 1],
     'a recorded tie, without grastate.dat' => [served.merge('galera-rejected' => "tied\n"), [], false, 'tied', 1],

@@ -107,9 +107,11 @@ RSpec.describe 'galera-unit start' do
       end
     end
 
-    { 'a = $(b)' => 'gcache.size=512M;a = $(b)', '(No default value)' => 'gcache.size=512M',
-      'gcache.size = 1M' => nil, 'gcache.dir=/small' => nil }.each do |own, passed|
-      it "#{passed ? 'include' : 'leave out'} the gcache beside #{own}" do
+    { 'a = $(b)' => 'gcache.size=512M;gcs.vote_policy=1;a = $(b)',
+      '(No default value)' => 'gcache.size=512M;gcs.vote_policy=1',
+      'gcache.size = 1M' => 'gcs.vote_policy=1;gcache.size = 1M',
+      'gcache.dir=/small;gcs.vote_policy=0' => nil }.each do |own, passed|
+      it "give the provider the options #{passed.inspect} beside #{own}" do
         out, = start_with('help' => "wsrep-provider-options  #{own}")
         expect(out).to eq("mariadbd --wsrep_start_position=U:7#{" --wsrep-provider-options=#{passed}" if passed}\n")
       end

@@ -89,7 +89,7 @@ module Lab
     end
 
     def vote
-      Inconsistency.outvote(@machine)
+      Inconsistency.outvote(@machine, others.first)
     end
 
     def tied_vote

@@ -12,10 +12,10 @@ module Lab
 
     module_function
 
-    # Only this member has the rows. The others cannot apply its update, and outvote it if they are more.
-    def outvote(machine)
+    # Only this member has the rows, so it cannot apply the writer's insert.
+    def outvote(machine, writer)
       machine.run('mariadb', '--execute', "#{CREATE}; #{Sql::LOCAL}; #{INSERT}")
-      provoke(machine, "UPDATE #{TABLE} SET paid = 1 WHERE id = 1")
+      provoke(writer, "INSERT INTO #{TABLE} VALUES (1, 1)")
     end
 
     # Only this member lacks the rows. The block leaves it with one other, which loses the tie: it failed to apply.

@@ -36,7 +36,7 @@ module Lab
     def vote_out(machine)
       provokes_vote
       write_rows_only_on(machine)
-      machine.try('mariadb', '-e', "UPDATE gate.orders SET note = 'paid' WHERE id = 1")
+      gate_sql(cluster.members.find { |other| other.name != machine.name }, "INSERT INTO gate.orders VALUES (1, 'new')")
       wait_for_component(machine, 'Disconnected')
     end
 
@@ -73,7 +73,7 @@ module Lab
     formed_cluster
     vote_out(member(1))
     wait_until_restored
-    expect_gate_rows 0
+    expect_gate_rows 1
     expect_in_kept_copy(member(1), '1000')
 
     without_room(member(2)) do
@@ -84,6 +84,31 @@ module Lab
     expect_ok run_on([member(2)])
     wait_until_restored
     expect_in_kept_copy(member(2), '1000')
+  end
+
+  Scenario.define('votes-across-releases', 'members of the last release get the policy for votes in their turns') do
+    server.install_module(EarlierRelease.last)
+    fresh_cluster
+    self.class.spoilt = true
+    policies = -> { asked_of_all('SELECT @@wsrep_provider_options').values.map { |all| all[/vote_policy = (\d)/, 1] } }
+    expect policies.call == %w[0 0 0], "the last release has the policies #{policies.call}"
+
+    server.install_module(Release.find)
+    expect_ok [orchestrator_run, *run_on([member(1)])]
+    await_status(/\A\S+ healthy/)
+    expect policies.call == %w[1 0 0], "with db1 upgraded, the policies are #{policies.call}"
+    vote_out(member(3))
+    wait_until_restored
+    expect_in_kept_copy(member(3), '1000')
+
+    starts = server_starts
+    keep_ledger { expect_ok run_together }
+    Shell.wait_until('all members to have the policy', seconds: PLANNED_SECONDS) { policies.call == %w[1 1 1] }
+    expect_ok run_together
+    restarts = server_starts.zip(starts).map { |now, before| now - before }
+    expect restarts == [0, 1, 1], "the members have restarted #{restarts} times"
+  ensure
+    server.install_module(Release.find)
   end
 
   Scenario.define('vote-tied', 'after a tied vote no start overwrites the loser, until an operator rebuilds it') do

@@ -141,7 +141,14 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
 
   # The fields by which the plan decides to change the database server.
   def preparations
-    resource[:arbitrator] ? {} : { 'local_writes' => local_writes, 'self_signed' => self_signed }
+    return {} if resource[:arbitrator]
+
+    { 'local_writes' => local_writes, 'self_signed' => self_signed, 'lacks_vote_policy' => lacks_vote_policy? }
+  end
+
+  def lacks_vote_policy?
+    seen['local_state'] == 'Synced' && server.status.vote_policy&.zero? == true &&
+      server.options.none?(/gcs[._-]vote[_-]policy/)
   end
 
   def local_writes

@@ -44,7 +44,7 @@ module PuppetX
       Status = Struct.new(:sql, :cluster_status, :local_state, :cluster_size, :state_uuid, :seqno, :galera,
                           :replication, :cluster_name, :provider_version, :started_by, :with_data, :reason, :version,
                           :weight, :cluster_weight, :read_only, :runs_events, :sst_method, :tls_files,
-                          keyword_init: true) do
+                          :vote_policy, keyword_init: true) do
         def denied?
           sql == 'denied'
         end
@@ -228,6 +228,7 @@ module PuppetX
       def duties(values)
         { weight: values['wsrep_provider_options'].to_s[/\bpc\.weight = (\d+)/, 1]&.to_i,
           cluster_weight: values['wsrep_cluster_weight']&.to_i, read_only: values.fetch('read_only', 'OFF') != 'OFF',
+          vote_policy: values['wsrep_provider_options'].to_s[/\bgcs\.vote_policy = (\d+)/, 1]&.to_i,
           runs_events: values['event_scheduler'] == 'ON',
           sst_method: values['wsrep_sst_method']&.delete_suffix('_pausing') } # see files/run-backup
       end

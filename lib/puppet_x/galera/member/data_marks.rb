@@ -9,7 +9,7 @@ module PuppetX
     # What Galera's files in a data directory mean, together with this module's marks. native/datadir/classify.h has
     # the rules, by which MariaDB's unit decides, too.
     class DataMarks
-      VERDICTS = %w[outvoted tied unclear].freeze
+      VERDICTS = %w[outvoted lost tied unclear].freeze
       # The agent run holds the lock that a recovery needs.
       SYNC_TIMEOUT = 30
 

@@ -13,6 +13,7 @@ module PuppetX
         LOG_LINES = 5000
         # For each result of the transaction, such as "0000000000000000:   1/2", how many of the voters had it
         VOTE = %r{^ *(\h{16}): +(\d+)/(\d+)$}.freeze
+        SUCCESS = '0000000000000000'
         WINNER = /^Winner: (\h{16})$/.freeze
         OUTVOTED = /Inconsistent by consensus|is inconsistent with group|negative vote/.freeze
         REJECTED = Regexp.union(OUTVOTED, /[Ii]nconsistency|consistency compromi|Reversing history|Failed writeset/)
@@ -23,8 +24,9 @@ module PuppetX
           @server = server
         end
 
-        # For a server that is stopped or has left its cluster: 'outvoted' by a majority, 'tied', 'unclear' if the
-        # log shows neither, or nil if the data was not rejected.
+        # For a server that is stopped or has left its cluster: 'outvoted' by a majority; 'lost' against fewer
+        # members on which the write has succeeded; 'tied'; 'unclear' if the log shows none of these; or nil if the data
+        # was not rejected.
         def find
           return unless @marks.suspect?
 
@@ -43,7 +45,8 @@ module PuppetX
           count(ballot.to_s)
         end
 
-        # Galera names the winner as soon as the missing votes cannot change it. They may still make a majority.
+        # Galera names the winner as soon as the missing votes cannot change it. With gcs.vote_policy = 1 that is at the
+        # first success, so the log seldom shows how many members have lost.
         def count(ballot)
           votes = ballot.lines.filter_map { |line| VOTE.match(line) }
           winner = votes.find { |vote| vote[1] == ballot[WINNER, 1] } or return 'unclear'
@@ -51,7 +54,9 @@ module PuppetX
           return 'outvoted' if winner[2].to_i * 2 > voters
 
           against = (votes - [winner]).sum { |vote| vote[2].to_i }
-          against * 2 >= voters ? 'tied' : 'unclear'
+          return 'tied' if against * 2 == voters
+
+          winner[1] == SUCCESS ? 'lost' : 'unclear'
         end
 
         def log
