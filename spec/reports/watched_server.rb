@@ -16,7 +16,8 @@ class WatchedServer
   OWN_FOLDERS = 'mount --bind "$0/member" /var/lib/galera-member && mount --bind "$0/tmp" /var/tmp && ' \
                 'mount --bind "$0/run" /run/galera-watch && exec "$@"'
 
-  attr_reader :name, :address, :health_port, :pid
+  attr_reader :name, :address, :health_port, :pid, :watcher
+  attr_writer :program
 
   def_delegators :@route, :report, :verdicts=
 
@@ -159,6 +160,11 @@ class WatchedServer
     Dir.rmdir("#{GROUPS}/#{@unit}")
   end
 
+  def enter(state, reported)
+    @systemd.change(state, @pid.to_i)
+    await { |now| now['server'] == reported } if @watcher
+  end
+
   private
 
   def fields_of(report)
@@ -174,11 +180,6 @@ class WatchedServer
 
   def client
     ['mariadb', '--no-defaults', '--skip-ssl', '-BN', "--socket=#{socket}"]
-  end
-
-  def enter(state, reported)
-    @systemd.change(state, @pid.to_i)
-    await { |now| now['server'] == reported }
   end
 
   def kill_group

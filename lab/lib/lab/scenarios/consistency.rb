@@ -144,52 +144,94 @@ Lab::Scenario.define 'local-tables', 'writes to MyISAM, Aria and MEMORY tables a
   end
 end
 
-Lab::Scenario.define 'failed-ddl', 'an ALTER TABLE fails on one member, which then gets the data of the others' do
+Lab::Scenario.define 'failed-ddl', 'DDL fails on one member, and nobody loses a row or is overwritten on a guess' do
   with_application_proxy do |writer|
-    odd = cluster.members.rfind { |machine| machine.name != writer.name }
-    through_proxy('CREATE TABLE orders (id INT PRIMARY KEY, note CHAR(200)); ' \
-                  'INSERT INTO orders SELECT seq, MD5(seq) FROM seq_1_to_30000')
+    others = cluster.members.reject { |machine| machine.name == writer.name }
+    odd = others.last
+    through_proxy('CREATE TABLE orders (id INT PRIMARY KEY, note CHAR(200), n INT); ' \
+                  'INSERT INTO orders SELECT seq, MD5(seq), 1 FROM seq_1_to_30000; ' \
+                  'CREATE TABLE audit (id INT PRIMARY KEY) SELECT seq AS id FROM seq_1_to_1000')
     note "#{odd.name} has no room to sort an index"
     with_small_tmp(odd) { through_proxy('ALTER TABLE orders ADD paid INT NOT NULL DEFAULT 0, ADD KEY (note)') }
     through_proxy('UPDATE orders SET paid = 100 WHERE id = 1')
     began = Lab::Shell.now
-    await_report_of_watcher(odd, '"comparison_due"')
-    note format('it is the last choice for readers after %.0f s', Lab::Shell.now - began)
     await_report_of_watcher(odd, '"other_rows"')
-    note format('it serves no clients after %.0f s', Lab::Shell.now - began)
+    note format('it gets no readers after %.0f s', Lab::Shell.now - began)
     await_on_all('SELECT paid FROM app.orders WHERE id = 1', '100')
     await_status(*Lab::Scenario::SETTLED)
     expect members_with_copies == [odd.name], "#{members_with_copies} have kept their data aside"
 
-    note 'max_statement_time ends a statement on the writer'
-    await_writer
-    ended = try_through_proxy('SET max_statement_time = 0.01; ALTER TABLE orders ADD sent INT, ALGORITHM = COPY')
-    expect !ended.ok?, 'the statement has succeeded'
-    await_on_all("SELECT COUNT(*) FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = 'app'", '3')
+    note 'a table vanishes on the writer'
+    gate_sql(writer, "#{Lab::Sql::LOCAL}; DROP TABLE app.audit")
+    said = await_status(/\A\S+ degraded/, /nothing is replaced until you choose/)
+    note said
+    planned('rebuild', *said[/'puppet galera rebuild \S+ (#{writer.name}[^']*)'/, 1].split, '--yes')
+    await_on_all('SELECT COUNT(*) FROM app.audit', '1000')
     await_status(*Lab::Scenario::SETTLED)
   end
 end
 
-Lab::Scenario.define 'migration-differs', "an added key numbers the rows differently, and all get the writer's rows" do
+Lab::Scenario.define 'writer-wins-vote',
+                     'an ALTER TABLE fails on the writer alone, which keeps its acknowledged rows' do
+  provokes_vote
   with_application_proxy do |writer|
-    through_proxy('CREATE TABLE log (who CHAR(9))')
-    insert_overlapping(writer)
-    through_proxy("ALTER TABLE log ADD id INT AUTO_INCREMENT PRIMARY KEY; DELETE FROM log WHERE who = 'slow'")
-    began = Lab::Shell.now
-    rows = asked_of_all('SET wsrep_sync_wait = 1; SELECT who FROM app.log')
-    expect rows.values.sort == %w[quick slow slow], "the members do not differ to begin with: #{rows}"
-
     others = cluster.members.reject { |machine| machine.name == writer.name }
-    await_report_of_watcher(others.last, '"comparison_due"')
-    note format('the others are the last choice for readers after %.0f s', Lab::Shell.now - began)
-    note await_status(/\A\S+ degraded/, /serves no clients, because a schema change has left it different: `app`.`log`/)
-    note format('they serve no clients after %.0f s', Lab::Shell.now - began)
-    answers = Array.new(10) { try_through_proxy('SELECT who FROM log', "--port=#{Lab::Scenario::READ_PORT}").out.strip }
-    expect !answers.include?('slow'), "readers get #{answers}"
-
-    await_on_all('SELECT who FROM app.log', 'quick')
-    await_status(*Lab::Scenario::SETTLED)
-    note format("all have the writer's rows after %.0f s", Lab::Shell.now - began)
+    through_proxy('CREATE TABLE orders (id INT PRIMARY KEY, n INT); ' \
+                  'INSERT INTO orders SELECT seq, 1 FROM seq_1_to_90000')
+    ended = try_through_proxy('SET max_statement_time = 0.01; ALTER TABLE orders MODIFY n BIGINT')
+    expect !ended.ok?, 'the statement has succeeded'
+    began = Lab::Shell.now
+    acknowledged = (100_001..100_030).select { |id| try_through_proxy("INSERT INTO orders VALUES (#{id}, 1)").ok? }
+    await_status(/\A\S+ (degraded|down|blocked)/)
+    Lab::Shell.wait_until('a write', seconds: Lab::Scenario::PLANNED_SECONDS, every: 0.5) do
+      try_through_proxy('REPLACE INTO orders VALUES (1, 2)').ok?
+    end
+    note format('%<count>d inserts were acknowledged, and writes go on after %<seconds>.0f s',
+                count: acknowledged.size, seconds: Lab::Shell.now - began)
+    wait_until_restored
+    await_on_all("SELECT COUNT(*) FROM app.orders WHERE id IN (#{acknowledged.join(', ')})", acknowledged.size.to_s)
+    note await_status(/\A\S+ degraded/, /has lost a vote in which no majority was against it/)
     expect members_with_copies == others.map(&:name), "#{members_with_copies} have kept their data aside"
+    others.each { |machine| machine.run('rm', '-r', *kept_copies_of(machine)) }
+    expect_ok run_on(others)
+    await_status(*Lab::Scenario::SETTLED)
+  end
+end
+
+Lab::Scenario.define 'migration-differs',
+                     "a migration fills other values, and all get the writer's without a transfer" do
+  with_application_proxy do |writer|
+    through_proxy('CREATE TABLE log (who CHAR(9)); ' \
+                  'CREATE TABLE users (id INT PRIMARY KEY) SELECT seq AS id FROM seq_1_to_20000')
+    insert_overlapping(writer)
+    await_status(*Lab::Scenario::SETTLED)
+    through_proxy('ALTER TABLE log ADD id INT AUTO_INCREMENT PRIMARY KEY; ' \
+                  'ALTER TABLE users ADD createdAt DATETIME(6) NOT NULL DEFAULT CURRENT_TIMESTAMP(6)')
+    began = Lab::Shell.now
+    query = 'SELECT who FROM app.log ORDER BY id; SELECT MIN(createdAt), MAX(createdAt) FROM app.users'
+    rows = asked_of_all("SET wsrep_sync_wait = 1; #{query}")
+    expect rows.values.uniq.size > 1, "the members do not differ to begin with: #{rows}"
+    await_on_all(query, rows.fetch(writer.name))
+    note format("all have the writer's rows after %.0f s", Lab::Shell.now - began)
+    await_status(*Lab::Scenario::SETTLED)
+    expect members_with_copies.empty?, "#{members_with_copies} have kept their data aside"
+
+    note 'a table without a key cannot be rewritten, and the writer loses power during the first transfer'
+    through_proxy('CREATE TABLE visits (n INT) SELECT seq AS n FROM seq_1_to_50; ' \
+                  'ALTER TABLE visits ADD at DATETIME(6) DEFAULT NOW(6)')
+    Lab::Shell.wait_until('a transfer', seconds: Lab::Scenario::PLANNED_SECONDS, every: 0.2) do
+      gate_sql(writer, "SHOW STATUS LIKE 'wsrep_local_state_comment'").include?('Donor')
+    end
+    writer.cut
+    began = Lab::Shell.now
+    Lab::Shell.wait_until('a write', seconds: Lab::Scenario::PLANNED_SECONDS, every: 0.5) do
+      try_through_proxy('INSERT INTO users (id) VALUES (0)').ok?
+    end
+    note format('writes go on after %.0f s', Lab::Shell.now - began)
+    await_status(/the cluster runs on db\d\S*, db\d/)
+    writer.boot
+    await_status(*Lab::Scenario::SETTLED)
+    values = asked_of_all('SELECT MAX(at) FROM app.visits')
+    expect values.values.uniq.one?, "healthy, and the members have #{values}"
   end
 end
