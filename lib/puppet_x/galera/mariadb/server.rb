@@ -228,9 +228,14 @@ module PuppetX
       def duties(values)
         { weight: values['wsrep_provider_options'].to_s[/\bpc\.weight = (\d+)/, 1]&.to_i,
           cluster_weight: values['wsrep_cluster_weight']&.to_i, read_only: values.fetch('read_only', 'OFF') != 'OFF',
-          vote_policy: values['wsrep_provider_options'].to_s[/\bgcs\.vote_policy = (\d+)/, 1]&.to_i,
+          vote_policy: vote_policy(values['wsrep_provider_options'].to_s),
           runs_events: values['event_scheduler'] == 'ON',
           sst_method: values['wsrep_sst_method']&.delete_suffix('_pausing') } # see files/run-backup
+      end
+
+      # Galera lists this one of its gcs options only if it is set. The default is 0.
+      def vote_policy(options)
+        options[/\bgcs\.vote_policy = (\d+)/, 1].to_i if options.match?(/\bgcs\./)
       end
 
       # Nothing is said of TLS by a provider that does without.
