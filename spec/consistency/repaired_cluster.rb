@@ -46,11 +46,11 @@ class RepairedCluster
     all.each { |one| one.sql('SET wsrep_sync_wait = 15; SELECT 1') }
     @transfers = @jobs = @votes = @recoveries = 0
     @replaced = []
-    @without_jobs = nil
+    @without_jobs = @writer = nil
     @busy = {}
     begin_watching if @variant.source
     @agents = Thread.new { tend until @stopping }
-    await('writer') { writer }
+    await('writer') { writer && (overview.any? || !@variant.source) }
   end
 
   def remove

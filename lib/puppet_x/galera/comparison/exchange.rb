@@ -22,6 +22,11 @@ module PuppetX
         PART_BYTES = 256 * 1024
         HEARTBEATS_PER_LIMIT = 12
         POLL = 0.1
+        # An arbitrator has no address for clients. wsrep_incoming_addresses is of no use here: it lacks a member that
+        # has joined during this one's transfer.
+        SERVERS = 'SELECT CAST(VARIABLE_VALUE AS SIGNED) - (SELECT COUNT(*) FROM mysql.wsrep_cluster_members ' \
+                  "WHERE node_incoming_address = '') FROM information_schema.GLOBAL_STATUS " \
+                  "WHERE VARIABLE_NAME = 'wsrep_cluster_size'"
 
         # +id+ is safe in SQL.
         attr_reader :id, :member
@@ -116,10 +121,8 @@ module PuppetX
           end
         end
 
-        # An arbitrator has no address for clients.
         def check_component
-          addresses = @session.query("SHOW GLOBAL STATUS LIKE 'wsrep\\_incoming\\_addresses'").dig(0, 1)
-          return if addresses.to_s.split(',').count { |address| address != '' } >= @members.size
+          return if Integer(@session.query(SERVERS).dig(0, 0)) >= @members.size
 
           raise Puppet::Error, "a member has left the cluster; try again when 'puppet galera status' shows the change"
         end
