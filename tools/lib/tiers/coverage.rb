@@ -18,7 +18,6 @@ module Tiers
     NO_TESTS = %w[tools/check-host tools/check-selinux].freeze
     # The programs that choose their spec files themselves
     FOLDERS = { 'tools/test-bolt' => 'spec/bolt', 'tools/test-comparison' => 'spec/comparison',
-                'tools/test-consistency' => 'spec/consistency',
                 'tools/test-connectors' => 'spec/connectors',
                 'tools/test-probe' => 'spec/probe', 'tools/test-proxy' => 'spec/proxy',
                 'tools/test-transfer' => 'spec/transfer', 'tools/test-standby' => 'native/tests/standby' }.freeze
@@ -81,12 +80,17 @@ module Tiers
     def tests_of(words)
       return after(words, 'lab/scenarios').map { |name| "scenario #{name}" } if words.include?('lab/scenarios')
       return ["spec/backup/#{after(words, 'tools/test-backup').first}_check.rb"] if words.include?('tools/test-backup')
+      return [consistency_check(words)] if words.include?('tools/test-consistency')
 
       own = FOLDERS.slice(*words).values
       return own.flat_map { |folder| specs_in(folder, '.rb') } if own.any?
       return [] unless words.any? { |word| word.match?(%r{\A(rspec|tools/test-on)\b}) }
 
       words.grep(%r{\A(lab/)?spec\b}).flat_map { |word| specs_named(word) }
+    end
+
+    def consistency_check(words)
+      "spec/consistency/#{(words & %w[repairs votes]).first || 'cluster'}_check.rb"
     end
 
     # RSpec gets folders, files, and patterns that the shell expands.
