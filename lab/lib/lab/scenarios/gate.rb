@@ -90,6 +90,8 @@ module Lab
     server.install_module(EarlierRelease.last)
     fresh_cluster
     self.class.spoilt = true
+    expect_ok run_together
+    expect_whole
     policies = -> { asked_of_all('SELECT @@wsrep_provider_options').values.map { |all| all[/_policy = (\d)/, 1].to_i } }
     expect policies.call == [0, 0, 0], "the last release has the policies #{policies.call}"
 
