@@ -160,7 +160,8 @@ RSpec.describe 'galera-unit start' do
     File.write(path('help'), "wsrep-provider-options   socket.ssl=yes\n", mode: 'a')
     clean = start.first
     File.write(path('gvwstate.dat'), "member: x 0\n")
-    expect([clean, start.first]).to all(eq("mariadbd --wsrep_start_position=U:7\n"))
+    expect([clean, start.first])
+      .to all(eq("mariadbd --wsrep_start_position=U:7 --wsrep-provider-options=gcs.vote_policy=1;socket.ssl=yes\n"))
   end
 
   describe 'with members of another release' do

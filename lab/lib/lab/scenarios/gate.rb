@@ -105,7 +105,7 @@ module Lab
 
     starts = server_starts
     keep_ledger { expect_ok run_together }
-    Shell.wait_until('all members to have the policy', seconds: PLANNED_SECONDS) { policies.call == [1, 1, 1] }
+    Shell.wait_until('the policy on all members', seconds: Scenario::PLANNED_SECONDS) { policies.call == [1, 1, 1] }
     expect_ok run_together
     restarts = server_starts.zip(starts).map { |now, before| now - before }
     expect restarts == [0, 1, 1], "the members have restarted #{restarts} times"

@@ -40,7 +40,7 @@ RSpec.describe PuppetX::Galera::Server do
                               replication: 'plain', cluster_name: 'cluster_1', provider_version: '4.23(rXXXX)',
                               started_by: 'n-1', with_data: 2, reason: nil, version: '10.11.19',
                               weight: nil, cluster_weight: nil, read_only: false, runs_events: false,
-                              sst_method: nil, tls_files: {})
+                              sst_method: nil, tls_files: {}, vote_policy: nil)
     expect(status.synced?).to be true
   end
 
