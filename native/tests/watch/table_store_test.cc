@@ -103,5 +103,21 @@ TEST(TableFiles, AreThoseOfUsersWithoutTheServersWorkFiles) {
   EXPECT_FALSE(list_tables(directory.path() / "dropped"));
 }
 
+TEST(TableFiles, ADefinitionThatIsNewerThanItsTablespaceWasAltered) {
+  const orchestrator::TemporaryDirectory directory;
+  const auto file = [&](const char* name) { return directory.path() / name; };
+  for (const char* name : {"created.frm", "created.ibd", "altered.ibd", "altered.frm"})
+    std::ofstream(file(name)).close();
+  // Its own two times stay equal, as when it is moved within one tick of the clock.
+  while (std::filesystem::last_write_time(file("altered.frm")) <=
+         std::filesystem::last_write_time(file("altered.ibd"))) {
+    std::ofstream(file("altered.frm")) << "definition";
+  }
+  const auto tables = list_tables(directory.path());
+  ASSERT_TRUE(tables);
+  EXPECT_FALSE(tables->at("created").was_moved);
+  EXPECT_TRUE(tables->at("altered").was_moved);
+}
+
 }  // namespace
 }  // namespace plan::watch

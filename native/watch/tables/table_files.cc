@@ -65,8 +65,10 @@ bool has_failed_alter(const std::filesystem::path& datadir, FileTime after) {
 
 Result<std::map<std::string, TableFile>> list_tables(const std::filesystem::path& schema) {
   std::map<std::string, TableFile> tables;
+  std::map<std::string, FileTime> born;  // their InnoDB files
   const Status listed = each_file(schema, [&](const std::string& name, const struct statx& status) {
-    TableFile& table = tables[name.substr(0, name.find_first_of("#."))];  // a partition is TABLE#P#NAME.ibd
+    const std::string table_name = name.substr(0, name.find_first_of("#."));  // a partition is TABLE#P#NAME.ibd
+    TableFile& table = tables[table_name];
     if (name.ends_with(".frm")) {
       table.written = time_of(status.stx_mtime);
       table.was_moved = table.written != time_of(status.stx_ctime);
@@ -79,9 +81,13 @@ Result<std::map<std::string, TableFile>> list_tables(const std::filesystem::path
     if (name.ends_with(".ibd") || name.ends_with(".isl")) {
       // The next new file often gets the inode of a removed one.
       table.tablespace += status.stx_ino + static_cast<std::uint64_t>(time_of(status.stx_btime).count());
+      if ((status.stx_mask & STATX_BTIME) != 0) born[table_name] = time_of(status.stx_btime);
     }
   });
   if (!listed) return listed.error();
+  // An instant ALTER TABLE can write and move the .frm file within one tick of the clock. CREATE TABLE writes that file
+  // before the InnoDB file.
+  for (const auto& [name, time] : born) tables[name].was_moved |= tables[name].written > time;
   std::erase_if(tables, [](const auto& table) { return table.second.written == FileTime{}; });
   return tables;
 }
