@@ -16,7 +16,8 @@ class RepairsBench
   end
 
   def survey(tables, release = nil)
-    member = WatchedCluster.servers.each(&:unwatch).first
+    member, *unused = WatchedCluster.servers
+    unused.each(&:unwatch)
     WatchedCluster.form(member) { ['--skip-log-bin', '--innodb-flush-log-at-trx-commit=0', '--skip-sync-frm'] }
     Open3.capture2e('mariadb', "--socket=#{member.socket}", stdin_data: tenants(Integer(tables)))
     [RepairedCluster.variant('current'), *(RepairedCluster.variant(release) if release)].each do |variant|

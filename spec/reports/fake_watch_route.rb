@@ -33,11 +33,24 @@ class FakeWatchRoute
 
   private
 
+  # As the real route, it holds a call until the verdicts change.
+  def reply_to(call)
+    deadline = Time.now + (call['wait_ms'] / 1000.0)
+    loop do
+      verdicts = @verdicts
+      known = verdicts.hash.abs.to_s
+      return { protocol: 1, known: known, verdicts: verdicts } if known != call['known'] || Time.now > deadline
+
+      sleep 0.05
+    end
+  end
+
   def serve(peer)
     peer.accept
     while (header = peer.gets("\r\n\r\n"))
-      @report = JSON.parse(peer.read(header[/^content-length: (\d+)/i, 1].to_i)).slice(*@report.keys)
-      body = JSON.generate(protocol: 1, known: '1', verdicts: @verdicts)
+      call = JSON.parse(peer.read(header[/^content-length: (\d+)/i, 1].to_i))
+      @report = call.slice(*@report.keys)
+      body = JSON.generate(reply_to(call))
       peer.write("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: #{body.size}\r\n\r\n#{body}")
     end
   rescue OpenSSL::SSL::SSLError, Errno::ECONNRESET, Errno::EPIPE
