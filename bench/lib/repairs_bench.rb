@@ -20,8 +20,8 @@ class RepairsBench
     unused.each(&:unwatch)
     WatchedCluster.form(member) { ['--skip-log-bin', '--innodb-flush-log-at-trx-commit=0', '--skip-sync-frm'] }
     Open3.capture2e('mariadb', "--socket=#{member.socket}", stdin_data: tenants(Integer(tables)))
-    [RepairedCluster.variant('current'), *(RepairedCluster.variant(release) if release)].each do |variant|
-      puts "#{variant.watcher}, #{tables} tables: #{survey_once(member, variant.watcher)}"
+    ['current', *release].each do |name|
+      puts "#{name}, #{tables} tables: #{survey_once(member, RepairedCluster.variant(name).watcher)}"
     end
   end
 
