@@ -45,6 +45,15 @@ RSpec.describe 'The type galera_observe' do
       expect(self_signed).to be_nil
     end
 
+    { [0, []] => true, [1, []] => false, [nil, []] => false,
+      [0, ['--wsrep_provider_options=gcs.vote_policy=0']] => false }.each do |(policy, options), lacks|
+      it "reports lacks_vote_policy #{lacks} for the policy #{policy.inspect} and the options #{options}" do
+        allow(server).to receive_messages(options: options, status: synced.dup.tap { |one| one.vote_policy = policy })
+        allow(unit).to receive(:look).and_return(look('active', running: true))
+        expect(resource(:galera_observe).plan_data).to include('lacks_vote_policy' => lacks)
+      end
+    end
+
     it "leaves the site's bind-address to a new member, and warns where the plan's line overrides it" do
       file = File.join(directory, 'galera.cnf')
       allow(server).to receive(:options).and_return(['--bind-address=192.0.2.1'])

@@ -84,8 +84,12 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
     @seen ||= begin
       raise Puppet::Error, 'an interrupted restore is not finished yet' if state.swapping && !resource.noop?
 
-      PuppetX::Galera::Observation.new(unit: unit, datadir: datadir, state: state, server: server).to_h
+      observation.to_h
     end
+  end
+
+  def observation
+    @observation ||= PuppetX::Galera::Observation.new(unit: unit, datadir: datadir, state: state, server: server)
   end
 
   # The errors with which Galera has refused the last start, or nil.
@@ -147,7 +151,7 @@ Puppet::Type.type(:galera_observe).provide(:mariadb) do
   end
 
   def lacks_vote_policy?
-    seen['local_state'] == 'Synced' && server.status.vote_policy&.zero? == true &&
+    seen['local_state'] == 'Synced' && observation.status.vote_policy&.zero? == true &&
       server.options.none?(/gcs[._-]vote[_-]policy/)
   end
 

@@ -28,6 +28,9 @@ module PuppetX
         File.read(BOOT_ID).strip
       end
 
+      # The Server::Status that `to_h` has read, or nil if no server ran
+      attr_reader :status
+
       def initialize(unit:, datadir:, state:, server: Server.new)
         @unit = unit
         @datadir = datadir
@@ -106,7 +109,7 @@ module PuppetX
 
       # Every MariaDB has a status in its cluster, though it be in none: an answer without it cannot be made out.
       def from_server(look)
-        status = @server.status
+        @status = @server.status
         uuid = status.state_uuid || @datadir.recorded_position.uuid
         { 'sql' => status.sql == 'ok' && status.cluster_status.nil? ? 'refused' : status.sql,
           'cluster_status' => status.cluster_status, 'local_state' => status.local_state,
