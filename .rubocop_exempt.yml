@@ -19,14 +19,11 @@ Layout/SpaceAroundOperators:
 Lint/AmbiguousRange:
   Exclude:
     - 'bench/lib/archive_bench/generator.rb'
-    - 'bench/lib/engine_bench/table.rb'
-    - 'bench/peers/expressions.rb'
 Lint/UselessAssignment:
   Exclude:
     - 'spec/proxy/table/site.rb'
 Lint/UselessConstantScoping:
   Exclude:
-    - 'bench/lib/engine_bench/programs.rb'
     - 'bench/lib/orchestrator_bench/run.rb'
 Lint/UselessDefaultValueArgument:
   Exclude:
@@ -77,7 +74,6 @@ Style/ComparableClamp:
 Style/EmptyClassDefinition:
   Exclude:
     - 'bench/lib/agent_bench.rb'
-    - 'bench/lib/engine_bench.rb'
     - 'bench/lib/orchestrator_bench.rb'
     - 'tools/lib/scratch_postgres.rb'
 Style/EmptyStringInsideInterpolation:

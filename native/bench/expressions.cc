@@ -1,5 +1,5 @@
-// G4: expressions that were compiled before, and parsing. The texts are those the peers that know Puppet's language get:
-// bench/workloads/expressions.json and statements.pp.
+// G4: expressions that were compiled before, and parsing. The texts are bench/workloads/expressions.json and
+// statements.pp.
 #include <numeric>
 #include <stdexcept>
 

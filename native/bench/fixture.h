@@ -15,7 +15,7 @@ namespace plan::bench {
 
 // The text of a file in plans/. Raises std::runtime_error when it cannot be read.
 [[nodiscard]] std::string plan_text(std::string_view file);
-// The same of bench/workloads, which the peers read too.
+// The same of bench/workloads.
 [[nodiscard]] std::string workload_text(std::string_view file);
 
 // Compiles one text. Raises std::runtime_error with the diagnostics when there are mistakes.
@@ -50,7 +50,7 @@ void set_rate(benchmark::State& state, double count, const std::string& unit);
 // The row's figure where it is no rate.
 void set_figure(benchmark::State& state, double figure, const std::string& unit);
 
-// A benchmark by the name of its row. The clock is the thread's CPU time, as it is with the peers.
+// A benchmark by the name of its row. The clock is the thread's CPU time.
 template <class Function>
 benchmark::internal::Benchmark* add(const std::string& name, Function function) {
   return benchmark::RegisterBenchmark(name.c_str(), std::move(function))->Unit(benchmark::kMillisecond);

@@ -20,11 +20,6 @@ module OrchestratorBench
       end
     end
 
-    # POSTs to another server; with TLS where there is an authority.
-    def requests(port, clients, seconds, path: '/', body: 'x' * 500, authority: nil)
-      call('requests', port, clients, seconds, path, body, *authority&.files_of('client'))
-    end
-
     def call(*arguments)
       figures(File.join(BIN, 'plan-load'), *arguments)
     end

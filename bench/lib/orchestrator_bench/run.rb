@@ -1,12 +1,11 @@
 # frozen_string_literal: true
 
 require 'json'
+require 'tmpdir'
 
 module OrchestratorBench
   # All rounds of all workloads, and the table.
   class Run
-    include Messages
-
     def initialize(rounds:, only:, connections:, json:)
       @rounds = rounds
       @only = only
@@ -51,6 +50,12 @@ module OrchestratorBench
       add('G9 came again', burst['came_again'])
     end
 
+    def g10
+      add('G10 message to a held receiver and back, p50 us', Load.run('latency', 1000)['p50_us'])
+      add('G10 posts a second', Load.run('posts', 64, 3)['per_second'])
+      add('G10 durable posts a second, c=128', Load.run('posts', 128, 3, where: Dir.tmpdir)['per_second'])
+    end
+
     def pg
       commits = Postgres.commits
       add('PG commits a second', commits[:service])
@@ -66,10 +71,7 @@ module OrchestratorBench
       'G7 acknowledged, 100 in a commit, p99 / fdatasync p50' => ['<=', 20],
       'G8 bytes a held connection' => ['<=', 32 * 1024],
       'G8 idle CPU, % of a core' => ['<=', 1],
-      'G9 handshakes a CPU second / their limit' => ['>=', 0.85],
-      'G10 the same / nats request-reply' => ['<=', 1.5],
-      'G10 the same / nginx' => ['>=', 0.33],
-      'G10 the same / etcd' => ['>=', 2]
+      'G9 handshakes a CPU second / their limit' => ['>=', 0.85]
     }.freeze
 
     def add(row, figure)

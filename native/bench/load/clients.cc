@@ -74,11 +74,6 @@ void Client::connect() {
   event.events = EPOLLIN | EPOLLOUT | EPOLLRDHUP | EPOLLET;
   event.data.ptr = this;
   PLAN_ASSERT(::epoll_ctl(clients_.epoll_, EPOLL_CTL_ADD, socket_, &event) == 0);
-  if (clients_.context_ == nullptr) {
-    ready_ = true;
-    ++clients_.connected_;
-    return;
-  }
   ssl_.reset(SSL_new(clients_.context_));
   SSL_use_certificate(ssl_.get(), certificate_.get());
   SSL_use_PrivateKey(ssl_.get(), clients_.key_);
@@ -131,16 +126,14 @@ bool Client::write() {
   ERR_clear_error();
   errno = 0;
   const int size = static_cast<int>(out_.size());
-  const auto done = ssl_ ? SSL_write(ssl_.get(), out_.data(), size)
-                         : static_cast<int>(::send(socket_, out_.data(), out_.size(), MSG_NOSIGNAL));
+  const auto done = SSL_write(ssl_.get(), out_.data(), size);
   const int error = errno;
   if (done == size) {
     out_.clear();
     return true;
   }
-  const int why = ssl_ ? SSL_get_error(ssl_.get(), done) : SSL_ERROR_SYSCALL;
-  const bool again = ssl_ ? why == SSL_ERROR_WANT_WRITE : error == EAGAIN || error == ENOTCONN;
-  if (!again) drop(tls_reason(why, error));
+  const int why = SSL_get_error(ssl_.get(), done);
+  if (why != SSL_ERROR_WANT_WRITE) drop(tls_reason(why, error));
   return false;
 }
 
@@ -149,13 +142,11 @@ void Client::read() {
   for (;;) {
     ERR_clear_error();
     errno = 0;
-    const auto got = ssl_ ? SSL_read(ssl_.get(), buffer.data(), static_cast<int>(buffer.size()))
-                          : static_cast<int>(::recv(socket_, buffer.data(), buffer.size(), 0));
+    const auto got = SSL_read(ssl_.get(), buffer.data(), static_cast<int>(buffer.size()));
     if (got <= 0) {
       const int error = errno;
-      const int why = ssl_ ? SSL_get_error(ssl_.get(), got) : SSL_ERROR_SYSCALL;
-      const bool again = ssl_ ? why == SSL_ERROR_WANT_READ : got < 0 && error == EAGAIN;
-      if (!again) drop(tls_reason(why, got == 0 ? 0 : error));
+      const int why = SSL_get_error(ssl_.get(), got);
+      if (why != SSL_ERROR_WANT_READ) drop(tls_reason(why, got == 0 ? 0 : error));
       return;
     }
     in_.append(buffer.data(), static_cast<std::size_t>(got));
@@ -180,10 +171,8 @@ bool Client::take_answer() {
   return true;
 }
 
-Clients::Clients(const sockaddr_in& server) : epoll_(::epoll_create1(EPOLL_CLOEXEC)), server_(server) {}
-
-Clients::Clients(const sockaddr_in& server, const std::string& ca, EVP_PKEY* key) : Clients(server) {
-  key_ = key;
+Clients::Clients(const sockaddr_in& server, const std::string& ca, EVP_PKEY* key)
+    : epoll_(::epoll_create1(EPOLL_CLOEXEC)), server_(server), key_(key) {
   context_ = SSL_CTX_new(TLS_client_method());
   SSL_CTX_set_mode(context_, SSL_MODE_RELEASE_BUFFERS | SSL_MODE_AUTO_RETRY);
   SSL_CTX_set_session_cache_mode(context_, SSL_SESS_CACHE_OFF);

@@ -1,5 +1,4 @@
-// Very many HTTP clients in one thread: each a socket, a TLS session unless it is plain, and at most one request under
-// way.
+// Very many HTTP clients in one thread: each a socket, a TLS session, and at most one request under way.
 #pragma once
 
 #include <netinet/in.h>
@@ -67,14 +66,13 @@ class Client {
 
 class Clients {
  public:
-  // Plain, or with TLS: by this authority, with this key for all of them.
-  explicit Clients(const sockaddr_in& server);
+  // All clients have this key.
   Clients(const sockaddr_in& server, const std::string& ca, EVP_PKEY* key);
   ~Clients();
   Clients(const Clients&) = delete;
   Clients& operator=(const Clients&) = delete;
 
-  Client& add(Certificate certificate = nullptr);
+  Client& add(Certificate certificate);
   Client& at(std::size_t number) { return *clients_[number]; }
   // What sockets have for them, after at most this time.
   void poll(std::chrono::milliseconds patience);

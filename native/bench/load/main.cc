@@ -4,8 +4,6 @@
 //   plan-load handshakes DAEMON DIRECTORY CLIENTS      all connect at once, beside the limit of the same certificates
 //   plan-load latency DAEMON DIRECTORY MESSAGES        to a held receiver, which fires and replies
 //   plan-load posts DAEMON DIRECTORY CLIENTS SECONDS   exchanges with one message each, over kept-alive connections
-//   plan-load requests PORT CLIENTS SECONDS PATH BODY [CA CERTIFICATE KEY]
-//                                                      POSTs to another server; with TLS where there are files for it
 //   plan-load soak [OPTIONS]                           minutes of churn and words: see soak.h, and soak --help
 //   plan-load declaration NUMBER                       of a process that a soak talks with, as clusters/ has it
 #include <sys/resource.h>
@@ -293,46 +291,6 @@ boost::json::object posts(const std::string& program, const std::string& directo
   return result;
 }
 
-struct Peer {
-  std::uint16_t port = 0;
-  std::string path, body;
-  std::string ca, certificate, key;   // empty: without TLS
-};
-
-boost::json::object requests(const Peer& peer, std::size_t count, double seconds) {
-  const Key key = peer.key.empty() ? nullptr : read_key(peer.key);
-  const Certificate certificate = key == nullptr ? nullptr : read_certificate(peer.certificate);
-  std::optional<Clients> clients;
-  if (key == nullptr) clients.emplace(loopback(peer.port));
-  else clients.emplace(loopback(peer.port), peer.ca, key.get());
-  std::vector<double> times;
-  std::vector<Clock::time_point> begun(count);
-  std::size_t connected = 0;
-  bool connecting = true, over = false;
-  std::function<void(Client&)> post = [&](Client& client) {
-    begun[client.number()] = Clock::now();
-    client.request("POST", peer.path, peer.body, [&](Client& self, int status, const std::string&) {
-      if (over) return;
-      if (status != 200) World::fail("the other server answers " + std::to_string(status));
-      if (connecting) {
-        ++connected;
-        return;
-      }
-      times.push_back(seconds_since(begun[self.number()]) * 1e6);
-      post(self);
-    });
-  };
-  // Handshakes do not count: each client has had an answer before the clock starts.
-  for (std::size_t i = 0; i < count; ++i) post(clients->add(key == nullptr ? nullptr : share(certificate)));
-  if (!clients->run([&] { return connected == count; }, kPatience)) World::fail("the other server does not answer all");
-  connecting = false;
-  const auto begin = Clock::now();
-  for (std::size_t i = 0; i < count; ++i) post(clients->at(i));
-  clients->run([&] { return seconds_since(begin) >= seconds; }, kPatience);
-  over = true;
-  return rate(count, times, seconds_since(begin));
-}
-
 void allow_many_files() {
   rlimit files{};
   ::getrlimit(RLIMIT_NOFILE, &files);
@@ -346,11 +304,6 @@ std::optional<boost::json::object> measure(const std::vector<std::string>& words
   if (words.size() == 4 && words[0] == "handshakes") return handshakes(words[1], words[2], number(3));
   if (words.size() == 4 && words[0] == "latency") return latency(words[1], words[2], number(3));
   if (words.size() == 5 && words[0] == "posts") return posts(words[1], words[2], number(3), static_cast<int>(number(4)));
-  if ((words.size() == 6 || words.size() == 9) && words[0] == "requests") {
-    Peer peer{static_cast<std::uint16_t>(number(1)), words[4], words[5], "", "", ""};
-    if (words.size() == 9) std::tie(peer.ca, peer.certificate, peer.key) = std::tie(words[6], words[7], words[8]);
-    return requests(peer, number(2), std::stod(words[3]));
-  }
   return std::nullopt;
 }
 
