@@ -2,7 +2,7 @@
 
 # Run by tools/test-backup: restores from the repositories in spec/fixtures/backups, and continues their replica.
 # The examples about the newest of them have the tag `last_release`.
-# 0.8.0 has no fixture, since it writes what 0.7.0 writes.
+# 0.8.0 and 0.9.0 have no fixture, since they write what 0.7.0 writes.
 $LOAD_PATH.unshift(File.expand_path('../../lib', __dir__))
 require 'puppet'
 require 'puppet_x/galera/backup/preparation'

@@ -1,13 +1,17 @@
 # frozen_string_literal: true
 
 require 'spec_helper'
+require 'puppet_x/galera/comparison/unverified_tables'
 require 'puppet_x/galera/emergency/member'
 require 'puppet_x/galera/emergency/plan'
 require 'puppet_x/galera/mariadb/installed_version'
+require 'puppet_x/galera/member/components'
+require 'puppet_x/galera/member/job_record'
 require 'puppet_x/galera/restore/events'
 require 'puppet_x/galera/snapshot/beginning'
 require 'puppet_x/galera/tuning/checked_settings'
 require 'puppet_x/galera/tuning/chosen_sizes'
+require 'puppet_x/galera/tuning/local_writes'
 require 'puppet_x/plan/agent/run'
 require_relative '../support/native_library'
 
@@ -27,7 +31,8 @@ RSpec.describe 'the files of a member that a released version has stored' do
   it 'are all of a kind that an example opens' do
     names = members.flat_map { |member| Dir.children("#{released}/#{member}/galera-member") }
     expect(names.uniq).to match_array(%w[checked-settings emergency-plan.json enabled-events grants incarnation
-                                         installed-version released sizes snapshot])
+                                         installed-version rebuilt refuses-local-writes released sizes snapshot
+                                         status])
   end
 
   members.each do |member|
@@ -57,14 +62,40 @@ RSpec.describe 'the files of a member that a released version has stored' do
         end
       end
 
-      it 'knows its snapshot, and would recognise the untouched data' do
-        expect(state.snapshot).to include('sha256' => seen.fetch('snapshot'))
-        state.snapshot.dig('beginning', 'traces').each do |name, (size, seconds, nanoseconds)|
-          File.open("#{directory}/#{name}", 'w') { |file| file.truncate(size) }
-          FileUtils.touch("#{directory}/#{name}", mtime: Time.at(seconds, nanoseconds, :nsec))
+      if File.exist?("#{released}/#{member}/galera-member/snapshot")
+        it 'knows its snapshot, and would recognise the untouched data' do
+          expect(state.snapshot).to include('sha256' => seen.fetch('snapshot'))
+          state.snapshot.dig('beginning', 'traces').each do |name, (size, seconds, nanoseconds)|
+            File.open("#{directory}/#{name}", 'w') { |file| file.truncate(size) }
+            FileUtils.touch("#{directory}/#{name}", mtime: Time.at(seconds, nanoseconds, :nsec))
+          end
+          beginning = galera::Snapshot::Beginning.new(datadir: galera::Datadir.new(directory), state: state)
+          expect(beginning.digest).to eq(stored.variable('the_outlook').fetch('beginning'))
         end
-        beginning = galera::Snapshot::Beginning.new(datadir: galera::Datadir.new(directory), state: state)
-        expect(beginning.digest).to eq(stored.variable('the_outlook').fetch('beginning'))
+      end
+
+      it 'treats writes that do not replicate as before' do
+        expect(galera::Tuning::LocalWrites.new(nil, state, answers: false).observe)
+          .to eq(seen['local_writes'] || 'allowed')
+      end
+
+      if File.directory?("#{released}/#{member}/galera-watch")
+        it 'repeats neither its comparison nor its rebuild' do
+          expect(galera::Background::JobRecord.new('compare', state).summary).to eq('id' => 'migration.0.1', 'state' => 'done')
+          expect(state.rebuilt).to eq(seen['rebuilt'])
+        end
+
+        it "has its watcher's last component" do
+          components = galera::Components.new("#{released}/#{member}/galera-watch/components.json")
+          expect(components.of(seen.fetch('state_uuid')).last).to include('from' => 56)
+        end
+
+        it 'compares the tables that its watcher has marked' do
+          FileUtils.cp_r("#{released}/#{member}/galera-watch", directory)
+          keys = galera::Comparison::UnverifiedTables.new("#{directory}/galera-watch").claim.fetch('definition')
+          expect(keys.map { |key| key.split('.').pack('H*H*') })
+            .to match_array(member.end_with?('db1') ? %w[shoporders] : %w[shoporders shopaudit])
+        end
       end
 
       it 'keeps the size that it has chosen' do

@@ -2,6 +2,7 @@
 // and the members' state files, as real machines had them.
 #include <filesystem>
 #include <fstream>
+#include <set>
 #include <sstream>
 
 #include <boost/json/parse.hpp>
@@ -9,6 +10,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "orchestrator/programs.h"
 #include "orchestrator/store/sqlite.h"
 #include "simulator/member_node.h"
 #include "simulator/scenario.h"
@@ -93,7 +95,7 @@ class Released : public testing::Test {
       const auto text = state_file_of(state, i);
       found_.push_back(found_in(text));
       MemberNode::Host host{.domain = "lab.test", .state = text, .title = title_in(text)};
-      const bool mariabackup = state.starts_with("51c0743a/") || state.starts_with("dbb36783/");
+      const bool mariabackup = state.starts_with("51c0743a/") || state.starts_with("dbb36783/") || state.ends_with("/after-a-repair");
       if (mariabackup) host.certificate = text_of(folder_of(state).parent_path() / ("db" + std::to_string(i + 1) + ".pem"));
       members_.push_back(std::make_unique<MemberNode>(world_, *network_, galera_, shipped().host, i, std::move(host)));
       members_.back()->manifest.mariabackup = mariabackup;
@@ -148,6 +150,23 @@ class Released : public testing::Test {
   std::vector<std::unique_ptr<MemberNode>> members_;
   std::vector<FakeGalera::Found> found_;
 };
+
+// The daemon resumes a process with its stored bundle, which stays in effect if the new declaration is refused. The
+// other tests cannot notice a bundle that no longer compiles, because the daemon then falls back to the new one.
+TEST(ReleasedStores, HaveBundlesThatCompile) {
+  std::set<std::string> releases, bundles;
+  for (const auto& file : std::filesystem::recursive_directory_iterator(folder_of(""))) {
+    if (file.path().filename() != "store.sqlite") continue;
+    const auto state = std::filesystem::relative(file.path().parent_path(), folder_of(""));
+    for (const auto& declaration : store_of(state).declarations) {
+      releases.insert(state.parent_path());
+      if (!bundles.insert(declaration.bundle).second) continue;
+      const auto program = orchestrator::Programs().compile(declaration.bundle);
+      EXPECT_TRUE(program.ok()) << state << ": " << program.error().message;
+    }
+  }
+  EXPECT_GE(releases.size(), 9U);
+}
 
 // A release, and a seqno
 using Case = std::pair<std::string, std::int64_t>;
@@ -212,7 +231,7 @@ TEST_P(ReleasedExclusion, TakesTheExcludedMemberBack) {
 INSTANTIATE_TEST_SUITE_P(Position, ReleasedExclusion,
                          testing::Values(Case{"b896a25", 21}, Case{"b896a25", 28}, Case{"b896a25", 35}, Case{"e3c8b93", 3}, Case{"e3c8b93", 9}));
 
-// The cluster was started at the case's seqno without db3, which is still a member. db1 and db2 have reached 3 more.
+// The cluster was started at the case's seqno without db3, which is still a member. db1 and db2 have reached 2 or 3 more.
 class ReleasedStartWithoutOne : public Released, public testing::WithParamInterface<Case> {
  protected:
   void open_with_db3_ahead_by(std::int64_t transactions) {
@@ -235,7 +254,8 @@ class ReleasedStartWithoutOne : public Released, public testing::WithParamInterf
   [[nodiscard]] bool db3_kept_its_data() const { return galera_.state(2).seqno_at_start == found_[2].seqno; }
 };
 
-INSTANTIATE_TEST_SUITE_P(Release, ReleasedStartWithoutOne, testing::Values(Case{"52f699d9", 157}, Case{"dad5dd6d", 154}));
+INSTANTIATE_TEST_SUITE_P(Release, ReleasedStartWithoutOne,
+                         testing::Values(Case{"52f699d9", 157}, Case{"dad5dd6d", 154}, Case{"f1328d78", 151}));
 
 TEST_P(ReleasedStartWithoutOne, TheOthersKeepRunningAndKeepItsPlace) {
   open_with_db3_ahead_by(-3);
@@ -267,10 +287,19 @@ TEST_P(ReleasedStartWithoutOne, TheAbsentMemberTakesAFullTransferIfItHasOtherRow
 class ReleasedRunning : public Released, public testing::WithParamInterface<std::string> {};
 
 INSTANTIATE_TEST_SUITE_P(Release, ReleasedRunning,
-                         testing::Values("63d3abb", "712d313", "51c0743a", "dbb36783", "52f699d9", "dad5dd6d"));
+                         testing::Values("63d3abb", "712d313", "51c0743a", "dbb36783", "52f699d9", "dad5dd6d", "f1328d78"));
 
 TEST_P(ReleasedRunning, AHealthyClusterRestartsNoServer) {
   open(GetParam() + "/healthy");
+  find_all();
+  run({0, 1, 2});
+  expect_whole();
+  for (std::size_t i = 0; i < 3; ++i) EXPECT_EQ(galera_.starts(i), 0U);
+}
+
+// db2 and db3 were rebuilt after a comparison. The store still has that job, and their states have the rebuilds.
+TEST_F(Released, AFinishedRepairIsNotRepeated) {
+  open("f1328d78/after-a-repair");
   find_all();
   run({0, 1, 2});
   expect_whole();
@@ -316,7 +345,8 @@ class ReleasedKeys : public Released, public testing::WithParamInterface<Secret>
 INSTANTIATE_TEST_SUITE_P(Release, ReleasedKeys,
                          testing::Values(Secret{"51c0743a", "2ade6b7489c01f71d236672cf6698c6e80147e350dff6885a846008d776d595b"},
                                          Secret{"52f699d9", "c7de0707d109fe7fe1de8b117f631a109b09c8cd46bb38492e11429eef97e9d5"},
-                                         Secret{"dad5dd6d", "6d85258036739d9f23c02a7624b8a58cd79ad1b46e514e09f47e39b1778414c8"}));
+                                         Secret{"dad5dd6d", "6d85258036739d9f23c02a7624b8a58cd79ad1b46e514e09f47e39b1778414c8"},
+                                         Secret{"f1328d78", "6f5229ca5c082b24488f3531c39bcc09737c0c3b3ab25a120765534bf9b1c776"}));
 
 TEST_P(ReleasedKeys, AClusterKeepsItsOwnKeys) {
   open(GetParam().first + "/healthy");
@@ -333,7 +363,8 @@ TEST_P(ReleasedKeys, AClusterKeepsItsOwnKeys) {
 
 class ReleasedPause : public Released, public testing::WithParamInterface<std::string> {};
 
-INSTANTIATE_TEST_SUITE_P(Release, ReleasedPause, testing::Values("712d313", "51c0743a", "dbb36783", "52f699d9", "dad5dd6d"));
+INSTANTIATE_TEST_SUITE_P(Release, ReleasedPause,
+                         testing::Values("712d313", "51c0743a", "dbb36783", "52f699d9", "dad5dd6d", "f1328d78"));
 
 TEST_P(ReleasedPause, LastsUntilTheOperatorResumes) {
   open(GetParam() + "/paused");

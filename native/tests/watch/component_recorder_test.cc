@@ -208,5 +208,13 @@ TEST_F(ComponentRecorderTest, RepeatsAWriteThatFailed) {
   EXPECT_THAT(recorded(), ElementsAre("3: 10-29 since 10", "4: 30-30 since 10"));
 }
 
+TEST(ComponentRecorder, OpensWhatAReleasedWatcherHasStored) {
+  const ComponentRecorder recorder(PLAN_TEST_DATA "/released/f1328d78/after-a-repair/db2/galera-watch/components.json");
+  const Component entered{
+      "16a628f4-0cd3-11f2-b2fd-378bbb1144a6", 7, 56, {"db1.lab.test", "db2.lab.test", "db3.lab.test"}};
+  EXPECT_EQ(recorder.records(),
+            (ComponentRecords{{entered, 56, 56, "222ba5ce8c7d4459aa5afe21a1bbdefb", "/var/lib/mysql/"}}));
+}
+
 }  // namespace
 }  // namespace plan::watch

@@ -40,6 +40,16 @@ TEST(TableStore, KeepsWhatTheFirstFormatKnowsOfATable) {
   EXPECT_EQ(TableStore(directory.path()).read("s"), (TableRecords{{"t", record}}));
 }
 
+TEST(TableStore, OpensWhatAReleasedWatcherHasStored) {
+  const TableStore store(PLAN_TEST_DATA "/released/f1328d78/after-a-repair/db2/galera-watch");
+  const TableRecord orders{FileTime(1799571240173981519),       3336415036, 1799571240177862884,
+                           {"InnoDB", 5105000418, 0, true, {}}, "",         false};
+  EXPECT_EQ(store.read("shop"), (TableRecords{{"orders", orders}}));
+  EXPECT_TRUE(store.is_complete());
+  EXPECT_TRUE(store.has_changed_tables());
+  EXPECT_FALSE(store.has_unverified_tables());
+}
+
 TEST(TableStore, HasATableComparedUnlessItsSampleIsConfirmed) {
   const orchestrator::TemporaryDirectory directory;
   const TableStore store(directory.path());
