@@ -156,21 +156,6 @@ class galera (
     subscribe   => File["${dropin_directory}/50-galera.conf", "${dropin_directory}/zz-galera.conf"],
   }
 
-  # Until 0.10.0: the scripts that galera-unit has replaced. The drop-in that named them must be gone for good, and a
-  # start that is under way may still call them.
-  $replaced = [
-    'default-datadir', 'find-mariadbd', 'fit-memory', 'guard-datadir', 'mark-datadir', 'order-donors', 'pace-transfers',
-    'record-version', 'run-recovery', 'fit-datadir',
-  ].map |$script| { "${libexec_directory}/${script}" }
-
-  exec { "remove the earlier scripts of ${service_name}":
-    command  => "sync --file-system ${dropin_directory} ${libexec_directory} && systemctl daemon-reload && rm -f ${replaced.join(' ')}",
-    onlyif   => "test -e ${replaced[-1]} && ! systemctl is-active ${service_name} | grep -q activating",
-    provider => shell,
-    path     => ['/usr/bin', '/bin'],
-    require  => Exec["reload systemd for ${service_name}"],
-  }
-
   # Whatever the manifest says by now of the snapshot that was to be installed.
   db_snapshot_leftover { 'data directory':
     service => $service_name,

@@ -7,6 +7,8 @@ require 'stringio'
 # called in this process, so that no parameter can be taken for an option.
 class GaleraTask
   CONFIRM = 'run the task again with confirm=true, and without --noop'
+  # The target needs this release or the last one. Its library names only the release before its own.
+  PEER_OF_LAST_RELEASE = '0.8.0'
   GET_MODULE = "Run the task on the orchestrator's host, after 'puppet agent -t' there."
   RESTORE_OPTIONS = %w[timeout title from backup until until_seqno latest skip cancel].freeze
   COPY_OPTIONS = %w[backup until until_seqno latest skip directory remove].freeze
@@ -198,9 +200,10 @@ class GaleraTask
   end
 
   # An old command may lack options, or act in spite of --noop.
-  # Until 0.10.0: the library of 0.8.0 does not name its release, but it is the first with this constant.
   def too_old?(action)
-    !face.action?(action) || !defined?(PuppetX::Galera::Cli::LastRun)
+    return true unless face.action?(action) && defined?(PuppetX::Plan::Operator::OLDEST_PEER_RELEASE)
+
+    Gem::Version.new(PuppetX::Plan::Operator::OLDEST_PEER_RELEASE) < Gem::Version.new(PEER_OF_LAST_RELEASE)
   end
 
   # Over SSH with a tty, standard error would be mixed into the JSON.

@@ -8,7 +8,8 @@
 # `void_lines`: see `Galera::Emergency`. `emergency_starts`: the positions of those that were taken over, by id.
 # `given_up`: members, by certname, whose data with that state UUID may be replaced.
 # `shared`: members, by certname, that were down when the cluster was started.
-# `full_reports`: always true. Until 0.10.0: a member of 0.8.0 needs it to send all fields of `Galera::Report`.
+# `full_reports`: always true. Without it, a member before 0.9.0 omits its emergency starts and components from its
+# reports, and a recovery would still trust them.
 # `orders`: planned work, by certname. `restore` and, by task, the other `jobs`: what operators have asked for.
 # `rebuilds`: members, by certname, that are to replace their data. `disputed`: those that wait for an operator after a vote.
 # `releases`: the release of MariaDB that each member last reported.

@@ -63,7 +63,7 @@ RSpec.describe 'backups of a real server in a bucket' do
     use_key(without: ['s3:DeleteObject'])
     ids = Array.new(11) { back_up } << back_up('verify' => true)
     expect([repository.backups.map(&:id), status['repository']['count'], status['error']]).to eq([ids, 12, nil])
-    expect(status['notice'].split('; ')).to match([/expired files are not removed: .*AccessDenied/, /delete => false/])
+    expect(status['remark']).to include('text' => /files are not removed: .*AccessDenied/, 'next' => /delete => false/)
 
     cuts = [700_000] * 3
     fake.rule { |head| cuts.shift if head.match?(/\AGET \S*data.xb/) && !head.include?('bytes=0-31') }
@@ -76,7 +76,7 @@ RSpec.describe 'backups of a real server in a bucket' do
     expect(repository.backups.map(&:id)).to eq([ids.first, *ids.last(2)])
     fake.rule { nil }
     backup::ScheduledRun.new(config, progress).call
-    expect([repository.backups.map(&:id), status['notice']]).to eq([ids.last(2), nil])
+    expect([repository.backups.map(&:id), status['remark']]).to eq([ids.last(2), nil])
   end
 
   it 'deletes nothing with delete => false' do
@@ -84,7 +84,7 @@ RSpec.describe 'backups of a real server in a bucket' do
     ids = Array.new(2) { back_up }
     repository.delete(['repository.json'])
     repository.storage.delete_folder('backups')
-    expect([repository.backups.map(&:id), status['notice'], fake.requests.grep(/\ADELETE/)]).to eq([ids, nil, []])
+    expect([repository.backups.map(&:id), status['remark'], fake.requests.grep(/\ADELETE/)]).to eq([ids, nil, []])
   end
 
   it 'restores without repository.json, which only its owner writes again' do

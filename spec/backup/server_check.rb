@@ -84,7 +84,7 @@ RSpec.describe 'backups of a real server' do
                             'binlog' => { 'file' => /\Ashop-bin\.\d+\z/, 'position' => Integer })
     expect(steps).to include(/\Acopying/, /\Afetching/, /\Achecked 0 of \d+ tables/)
     expect(status['repository']).to include('count' => 1, 'verified' => include('id' => made['id']))
-    expect(status['notice']).to match(/same file system as the data/)
+    expect(status.dig('remark', 'text')).to match(/same file system as the data/)
     expect_untouched
 
     FileUtils.mkdir(target)
@@ -275,7 +275,7 @@ RSpec.describe 'backups of a real server' do
     repository.write('binlogs/data/20200101/1577840000000-00.zst', 'old')
     newest = Array.new(2) { quick('keep' => 1, 'keep_monthly' => 2) }.last
     expect(repository.backups.to_h { |one| [one.id, one.long_term?] }).to eq(first['id'] => true, newest['id'] => false)
-    expect([Dir.children("#{folder}/c1/binlogs/data"), status['notice']]).to match([[], /same file system/])
+    expect([Dir.children("#{folder}/c1/binlogs/data"), status.dig('remark', 'text')]).to match([[], /same file system/])
   end
 
   it 'does not count a backup whose process was killed with all data written, and replaces it' do

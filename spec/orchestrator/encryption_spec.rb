@@ -115,11 +115,6 @@ RSpec.describe "a running cluster's way to encryption in the real daemon, with f
       expect { report(1, sst_tls: 'on') }.to change { outlook['welcome'].keys }.from([]).to([cluster.name(3)])
     end
 
-    it 'need a new report from a member that was upgraded before its orchestrator' do
-      cluster.member(1).publish(stunnel_package: 'stunnel4')
-      expect { report(1, sst_tls: 'ready') }.to change { runs.first }.from(/whether it can encrypt/).to(nil)
-    end
-
     it 'do not change during a turn' do
       cluster.member(1).want_turn
       cluster.member(1).decisions
@@ -128,11 +123,11 @@ RSpec.describe "a running cluster's way to encryption in the real daemon, with f
     end
   end
 
-  { {} => true, { sst_tls: false } => nil, { module_release: '0.8.0' } => nil }.each do |published, encrypts|
+  { {} => true, { sst_tls: false } => nil }.each do |published, encrypts|
     it "#{encrypts ? 'is' : 'is not'} taken from the first grant of a new cluster with #{published}" do
       @daemon.serve(FakeMembers.bundle)
       leader = FakeMember.new(@daemon, 'db1.example.com', [])
-      leader.join(module_release: '0.9.0', **published)
+      leader.join(**published)
       leader.empty
       expect(leader.outlook['sst_tls']).to eq(encrypts)
     end

@@ -201,15 +201,4 @@ RSpec.describe 'The configuration of galera::haproxy' do
     await { log.recv(1000).include?("client=127.0.0.21:#{session.addr[1]} port=writer member=db3 source=127.") }
     expect(get('metrics', '/metrics')).to include('haproxy_server_current_sessions{proxy="writer",server="db3"} 1')
   end
-
-  it 'understands the watchers of 0.4.0' do
-    silence_all('Galera cluster node is not the writer.')
-    db3.state = 'Galera cluster node is the writer.'
-    start_proxy
-    session, = connect
-    db2.state = db3.state
-    db3.state = 'Galera cluster node is handing over.'
-    await { connect.last == 'db2' }
-    expect(session.wait_readable(0)).to be_nil
-  end
 end

@@ -27,7 +27,7 @@ RSpec.describe 'An heir of galera::cluster' do
 
   def register(plan)
     @daemon.serve(bundle(plan, galera))
-    members.each { |member| member.join(drain_timeout: 60, supports_repairs: true) }.each(&:empty)
+    members.each { |member| member.join(drain_timeout: 60, module_release: '0.9.0') }.each(&:empty)
   end
 
   def form(plan)

@@ -115,7 +115,7 @@ RSpec.describe "a cluster's keys in the real daemon, with fake members" do
       cluster.member(3).publish(module_release: '0.7.0')
       declare(key_version: 2)
       expect([confirm(1, 2, 3), notice]).to match([own, /waits for the upgrade of db3/])
-      cluster.member(3).publish(module_release: '0.8.0')
+      cluster.member(3).publish(module_release: ScriptedMember::RELEASE)
       expect(keys).to include('next')
     end
 

@@ -1,5 +1,6 @@
 # frozen_string_literal: true
 
+require_relative '../../tools/lib/releases'
 require_relative '../support/staged_cluster'
 
 # The daemon and the plans are real. The members are fakes.
@@ -14,7 +15,7 @@ RSpec.describe 'A member whose release of the module is too old' do
   let(:cluster) { StagedCluster.new(@daemon) }
   let(:old) { cluster.member(3) }
 
-  # As the store of 0.7.0 has it
+  # As the store of 0.8.0 has it
   def make_old
     old.publish(module_release: nil)
   end
@@ -34,8 +35,8 @@ RSpec.describe 'A member whose release of the module is too old' do
     expect(checks).to eq([])
   end
 
-  it 'is not one of 0.8.0, which publishes no release' do
-    old.publish(module_release: nil, supports_repairs: true)
+  it 'is not one of the last release' do
+    old.publish(module_release: Releases.last)
     expect([checks, refusal('stop_requests', true)]).to eq([[], nil])
   end
 

@@ -98,15 +98,6 @@ RSpec.describe 'galera::rolling_group' do
     expect(galera('status', '--max-age', '1s')).to match([1, /n1.test has not run its agent lately/, ''])
   end
 
-  it 'gives a turn to a node of 0.8.0 without an offer, and only refusals that it knows' do
-    nodes[0].check(pending: true, asks: true, waits: nil)
-    expect(overview['members'].first).to include('turn' => 'has')
-    galera('pause', '--yes', '--timeout', '0')
-    nodes[1].ask(waits: nil)
-    nodes[2].ask
-    expect(nodes.drop(1).map(&:answer)).to eq(%w[store_lost paused])
-  end
-
   describe 'a command that waits' do
     # The block plays the nodes, once the orchestrator has taken the command.
     def following(*words, taken:)

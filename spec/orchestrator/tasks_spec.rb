@@ -50,8 +50,8 @@ RSpec.describe 'the Bolt tasks' do
       expect([code, JSON.parse(out)['_error']]).to match([1, include('msg' => /such as 11\.8, not "x"/)])
     end
 
-    it 'refuse a target with release 0.7.0' do
-      give_target('0.7.0')
+    it 'refuse a target with release 0.8.0' do
+      give_target('0.8.0')
       expect(task('stop', confirm: true)).to match([1, { '_error' => include('msg' => /too old.*puppet agent -t/) }])
       expect(members.planned).to all(be_nil)
     end

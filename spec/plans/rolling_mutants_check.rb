@@ -20,7 +20,7 @@ RSpec.describe 'The tests of restarts in turns' do
       'a run that has given up stays in the line' => [' and $report.waits != false', ''],
       'a node loses its place with its run' => ['$was.place.lest || { $last_place + 1 }', '$last_place + 1'],
       'the newest request goes first' => ['return($line - $key + $key)', 'return([$key] + ($line - $key))'],
-      'a turn needs no acceptance' => ['accepted => is_old($node.report)', 'accepted => true', 'have ended'],
+      'a turn needs no acceptance' => ['accepted => false', 'accepted => true', 'have ended'],
       'an offer never expires' => ['when $offer != undef after 10s', 'when false', 'have ended'],
       'an offer outlives its reason' => ['$offer.key == next_turn() and ', '$offer.key in $line and '],
       'a run waits for a node that is stuck' => ['$stuck) >= $at_once', '$stuck) >= 9'],

@@ -4,7 +4,7 @@ require 'socket'
 
 # A fake of a member behind a real HAProxy: its port for clients greets with its name, and its health port has `state`.
 class FakeProxiedMember
-  # The header Galera-State; a sentence, as from a watcher of 0.4.0; or nil for a watcher that does not answer
+  # The header Galera-State, or nil for a watcher that does not answer
   attr_accessor :state
   attr_reader :name, :address, :last_request
 
@@ -52,8 +52,7 @@ class FakeProxiedMember
   def answer(peer)
     @last_request = peer.gets("\r\n\r\n") or return
     now = state or return
-    header, body = now.end_with?('.') ? ['', now] : ["Galera-State: #{now}\r\n", 'Any text.']
-    peer << "HTTP/1.1 503 Service Unavailable\r\n#{header}Content-Length: #{body.size + 2}\r\n\r\n#{body}\r\n"
+    peer << "HTTP/1.1 503 Service Unavailable\r\nGalera-State: #{now}\r\nContent-Length: 11\r\n\r\nAny text.\r\n"
   ensure
     peer.close
   end

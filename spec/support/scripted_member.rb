@@ -5,7 +5,7 @@ require_relative 'reusable_daemon'
 # A member of a Galera cluster that sends what a spec dictates, in the protocol of the first release.
 class ScriptedMember
   RESOURCE = 'Galera::Host[member]'
-  RELEASE = '0.8.0' # of the module
+  RELEASE = '0.9.0' # of the module
   STATE_UUID = '6b5ee0d5-0d1c-11ef-8a3e-7a3a6c1b0c1d'
   EMPTY = { running: false, held: true, gave_up: true, seqno: -1, user_data: false }.freeze
   STOPPED = { running: false, held: false, gave_up: true, state_uuid: STATE_UUID, user_data: true }.freeze

@@ -3,7 +3,7 @@
 # `away` says why the service does not count as available: it is not running, it has not passed its health check since
 # its restart, or it has failed the check before its restart. `pending` means that a change waits for a restart. With
 # `asks`, the node wants a turn, and with `ordered` only for an operator's restart. `waits` says whether the agent run
-# `run` still waits for that turn; a node of 0.8.0 does not send it.
+# `run` still waits for that turn; reports that 0.8.0 has stored lack it.
 #
 # `failed` names the command, `before_restart` or `after_restart`, at which the node's last turn has stopped.
 #

@@ -47,9 +47,7 @@ module PuppetX
                       'verified' => backups.select(&:verified?).last }.transform_values { |one| brief(one) }
           summary.merge!('checked' => Time.now.to_i, 'count' => backups.size,
                          'unreplicated' => unreplicated(backups.last))
-          # Until 0.10.0: an orchestrator of 0.8.0 takes the `notes` of its API from this sentence.
-          sentence = remark && "#{remark['text'].tr(';', ',')}; #{remark['next']}"
-          update { { 'repository' => summary, 'remark' => remark, 'notice' => sentence } }
+          update { { 'repository' => summary, 'remark' => remark } }
         end
 
         def report_rehearsals(last, passed)

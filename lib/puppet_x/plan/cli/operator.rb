@@ -53,7 +53,7 @@ module PuppetX
       # galera::orchestrator writes it where the orchestrators are not simply the node's Puppet Server.
       URLS_FILE = '/etc/plan-orchestrator/urls'
       # Only neighbouring releases work together (docs/module-upgrades.md).
-      OLDEST_PEER_RELEASE = '0.8.0'
+      OLDEST_PEER_RELEASE = '0.9.0'
       # With several addresses: how long an answer may take before another orchestrator is tried.
       ANSWER_SECONDS = 10
       SOLE_ANSWER_SECONDS = 30

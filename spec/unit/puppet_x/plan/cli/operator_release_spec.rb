@@ -15,9 +15,9 @@ RSpec.describe PuppetX::Plan::Operator, "and the orchestrator's release" do
   end
 
   it 'sends no input to one that is too old' do
-    answer_as('plan-orchestrator/0.7.0')
+    answer_as('plan-orchestrator/0.8.0')
     expect { operator.order('c1', 'accepted_losses', 'db1') }
-      .to raise_error(described_class::Failed, %r{https://a:1 has release 0\.7\.0.*run 'puppet agent -t' there})
+      .to raise_error(described_class::Failed, %r{https://a:1 has release 0\.8\.0.*run 'puppet agent -t' there})
     expect(methods).to eq(['GET'])
   end
 
