@@ -63,7 +63,7 @@ RSpec.describe 'What the cluster does to keep its members equal' do
       see(numbers, details: { local_tables: { **lists, remote: remote }, **details })
     end
 
-    before { upgrade(all) }
+    before { report(all) }
 
     it 'are not offered for acceptance without the price' do
       price = "if the application can lose their rows whenever the writer moves, list them in 'accept'"

@@ -9,7 +9,7 @@ RSpec.describe 'What the cluster does after a migration' do
   include_context 'with members that report their tables'
 
   before do
-    upgrade(all)
+    report(all)
     see(all)
   end
 

@@ -14,11 +14,6 @@ RSpec.shared_context 'with members that report their tables' do
     Array(numbers).each { |number| cluster.member(number).synced(release: release, local_writes: local_writes) }
   end
 
-  def upgrade(numbers)
-    Array(numbers).each { |number| cluster.member(number).join(module_release: '0.9.0') }
-    report(numbers)
-  end
-
   # db1 is the writer.
   def see(numbers, details: {}, **more)
     Array(numbers).each do |number|

@@ -42,7 +42,6 @@ types = {
   'Duty_limit' => [[{ 'level' => 'last', 'code' => 'disk_full' }], [{ 'level' => 'yes', 'code' => 'disk_full' }]],
   'Decision' => [[decision, decision.merge('decision' => 'forget')], [decision.merge('decision' => 'pardon'), {}]],
   'Desired_role' => [[0, 2, 'any', 'follower'], [-1, 'leader', nil]],
-  'Duration' => [%w[90m 36h 30d 4w 1y], ['0d', '030d', '30', '1M', "1d\n", 30]],
   'Emergency' => [[{}, { 'line' => 1, 'void_lines' => { 'db2' => 7 }, 'start' => start }], [{ 'line' => 0 }]],
   'Emergency_start' => [[start, start.merge('seqno' => -1)], [start.merge('number' => 0), start.merge('id' => '')]],
   'Grant' => [[grant, grant.merge('silent' => ['db3'])], [{ 'grant' => 'g' }, grant.merge('nonce' => '')]],
