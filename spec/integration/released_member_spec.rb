@@ -81,7 +81,8 @@ RSpec.describe 'the files of a member that a released version has stored' do
 
       if File.directory?("#{released}/#{member}/galera-watch")
         it 'repeats neither its comparison nor its rebuild' do
-          expect(galera::Background::JobRecord.new('compare', state).summary).to eq('id' => 'migration.0.1', 'state' => 'done')
+          expect(galera::Background::JobRecord.new('compare', state).summary)
+            .to eq('id' => 'migration.0.1', 'state' => 'done')
           expect(state.rebuilt).to eq(seen['rebuilt'])
         end
 

@@ -7,20 +7,23 @@ require 'puppet_x/plan/compiler/bundler'
 require_relative '../support/loopback_agent'
 require_relative '../support/scripted_node'
 
-# Real agents and the real daemon go on from the files of 0.8.0: db1 has restarted in its turn and has not reported
+# Real agents and the real daemon go on from the files of a release: db1 has restarted in its turn and has not reported
 # that, and db2 waits with a pending restart.
-RSpec.describe 'a rolling group that 0.8.0 has stored' do
-  stored = File.join(NativeLibrary::ROOT, 'native/tests/testdata/released/dad5dd6d/rolling-group')
+RSpec.describe 'a rolling group that a release has stored' do
+  folders = { '0.8.0' => 'dad5dd6d', '0.9.0' => 'f1328d78' }.transform_values do |commit|
+    File.join(NativeLibrary::ROOT, "native/tests/testdata/released/#{commit}/rolling-group")
+  end
   names = %w[db1 db2 db3]
 
   it "has the records of the members' watchers" do
-    components = PuppetX::Galera::Components.new("#{stored}/nodes/db3/components.json")
+    components = PuppetX::Galera::Components.new("#{folders['0.8.0']}/nodes/db3/components.json")
     uuid = '5e9b96af-0943-11f2-b2eb-4e199e8fcf58'
     expect(components.of(uuid).map { |one| [one['from'], one['members'].size] }).to eq([[3, 3], [5, 3]])
     expect(components.departures(uuid)).to eq([3])
   end
 
   describe 'in its next runs' do
+    let(:stored) { folders['0.9.0'] }
     let(:bundle) { ScriptedNode.bundle }
     let(:daemon) { Daemon.new(title: 'web', plan: 'none', files: {}) }
     let(:nodes) do
@@ -50,15 +53,21 @@ RSpec.describe 'a rolling group that 0.8.0 has stored' do
       read('overview')['members'].map { |row| row['turn'] }
     end
 
-    it 'keeps the turn and the pending restart, and gives no turn to a run that has ended' do
-      expect(turns).to eq(%w[has waits none])
-      expect(nodes[1].run(wait: 10)).to include('keeps its place in the line')
-      nodes[0].run
-      expect(turns).to eq(%w[none waits none])
-      nodes[2].run(setting: 2)
-      nodes[1].run
-      expect(nodes.map(&:restarts)).to eq([0, 1, 1])
-      expect(read('overview')).to include('health' => 'healthy', 'notices' => [])
+    folders.each do |release, folder|
+      context "with the files of #{release}" do
+        let(:stored) { folder }
+
+        it 'keeps the turn and the pending restart, and gives no turn to a run that has ended' do
+          expect(turns).to eq(%w[has waits none])
+          expect(nodes[1].run(wait: 10)).to include('keeps its place in the line')
+          nodes[0].run
+          expect(turns).to eq(%w[none waits none])
+          nodes[2].run(setting: 2)
+          nodes[1].run
+          expect(nodes.map(&:restarts)).to eq([0, 1, 1])
+          expect(read('overview')).to include('health' => 'healthy', 'notices' => [])
+        end
+      end
     end
 
     it 'goes on without a run that was killed while it waited' do
@@ -79,6 +88,7 @@ RSpec.describe 'a rolling group that 0.8.0 has stored' do
     end
 
     context 'while the orchestrator still has the plan of 0.8.0' do
+      let(:stored) { folders['0.8.0'] }
       let(:bundle) do
         query = "SELECT bundle FROM declarations WHERE title = 'web'"
         JSON.parse(IO.popen(['sqlite3', "#{daemon.directory}/store.sqlite", query], &:read))
