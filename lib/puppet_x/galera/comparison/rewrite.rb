@@ -3,6 +3,7 @@
 require_relative '../mariadb/session'
 require_relative '../system/command'
 require_relative 'chunk'
+require_relative 'pace'
 require_relative 'scan'
 
 module PuppetX
@@ -11,10 +12,6 @@ module PuppetX
       # Gives all members this one's values of a table, while the application runs. Each transaction deletes some rows
       # and inserts them again (Chunk). An applier finds a row by its primary key alone, so the other values may differ.
       class Rewrite
-        FIRST_ROWS = 10
-        MAX_ROWS = 1000
-        # A client's write waits for one transaction, so they are kept about this short.
-        SECONDS = 0.05
         # For a table that must be rewritten in one transaction
         AT_ONCE_ROWS = 20_000
         AT_ONCE_BYTES = 32 * 1024 * 1024
@@ -47,7 +44,7 @@ module PuppetX
           why = obstacle(how)
           return decline(why) if why
 
-          outcome = run(how == :at_once ? nil : FIRST_ROWS)
+          outcome = run(how == :at_once ? nil : Pace.new)
           Puppet.notice("#{name}: rewrote #{@rows} rows#{', and was interrupted' if outcome == :interrupted}")
           outcome
         rescue Chunk::Unsound => e
@@ -84,24 +81,20 @@ module PuppetX
           :unsuitable
         end
 
-        # +size+: the rows of the first transaction; nil for all. Rows beyond the present last key come by replication.
-        def run(size)
+        # Without +pace+, one transaction has all rows. Rows beyond the present last key come by replication.
+        def run(pace)
           chunk = Chunk.new(@comparison, @table) { "rewriting #{name}, after #{@rows} rows" }
           deadline = Command.monotonic + PATIENCE
           until chunk.outdated? || Command.monotonic > deadline || other_writer?
             began = Command.monotonic
-            count = attempt { chunk.rewrite_next(session, size) }
+            count = attempt { chunk.rewrite_next(session, pace&.rows) }
             @rows += count.to_i
             return :done if chunk.finished?
 
             deadline = Command.monotonic + PATIENCE if count
-            size = next_size(size, !count.nil? && Command.monotonic < began + SECONDS) if size
+            count ? pace&.committed(Command.monotonic - began) : pace&.failed
           end
           :interrupted
-        end
-
-        def next_size(size, is_quick)
-          (is_quick ? size * 2 : size / 2).clamp(1, MAX_ROWS)
         end
 
         # An error ends the session, and the server rolls the transaction back.
