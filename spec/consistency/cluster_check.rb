@@ -33,7 +33,7 @@ RSpec.describe 'What keeps the members equal', order: :defined do
   end
 
   def on_all(query)
-    all.map { |one| sql("SET wsrep_sync_wait = 15; #{query}", on: one).strip }
+    all.map { |one| sql("SET wsrep_sync_wait = 15; #{query}", on: one).chomp }
   end
 
   def error_of(statements, on: all.first)
@@ -338,7 +338,7 @@ RSpec.describe 'What keeps the members equal', order: :defined do
     it 'leaves only rows in the binary log' do
       migrate_users
       check_migration
-      log = `mariadb-binlog --no-defaults --skip-annotate-row-events #{all.first.path('logs/bin.0*')}`.b
+      log = `mariadb-binlog --no-defaults --skip-annotate-row-events #{all.first.path('logs/bin.*[0-9]')}`.b
       expect([log.include?('Delete_rows'), log.include?('galera_chunk')]).to eq([true, false])
     end
 

@@ -59,7 +59,7 @@ module Rewrites
        "POINT(1, 2), 'some words'), (1, NULL, 0, NULL, '', NULL, NULL, NULL)", TIME, true],
     'a key of several columns' =>
       [keyed_by('a BIGINT UNSIGNED, b DATETIME(6), c BINARY(2), PRIMARY KEY (a, b, c)',
-                '18446744073709551615 - seq MOD 3, FROM_UNIXTIME(seq MOD 7 / 3), UNHEX(HEX(seq + 4096))'), TIME, true],
+                '18446744073709551615 - seq MOD 3, FROM_UNIXTIME(1 + seq MOD 7 / 3), UNHEX(HEX(seq + 4096))'), TIME, true],
     'a text as key' =>
       [keyed_by('k VARCHAR(20) CHARACTER SET latin1 PRIMARY KEY',
                 "CONCAT(ELT(1 + seq MOD 3, 'ä', 'B', '''\\\\'), seq)"),
