@@ -41,7 +41,7 @@ module Lab
         apt = apt_get(dir, installed)
         Shell.run(*apt, 'update')
         Shell.run(*apt, '--download-only', '--no-install-recommends', *command)
-        Shell.run('sh', '-c', 'cd "$1" && rm -r lock partial && dpkg-scanpackages . > Packages', 'sh', archives)
+        Shell.run('sh', '-c', 'cd "$1" && rm -r partial && dpkg-scanpackages . > Packages', 'sh', archives)
         File.rename(archives, path) unless File.directory?(path)
       end
     end
@@ -54,11 +54,12 @@ module Lab
       end.join("\n")
     end
 
+    # Without locks, because two commands may download for the same tree at once. They only read it.
     def apt_get(dir, installed)
       options = { 'Dir::Etc::sourcelist' => "#{dir}/sources.list", 'Dir::Etc::sourceparts' => '-',
                   'Dir::State::lists' => "#{dir}/lists", 'Dir::State::status' => "#{installed}/var/lib/dpkg/status",
                   'Dir::Cache' => dir, 'Dir::Cache::archives' => "#{dir}/packages", 'Acquire::Languages' => 'none',
-                  'APT::Sandbox::User' => 'root' }
+                  'APT::Sandbox::User' => 'root', 'Debug::NoLocking' => 'true' }
       ['apt-get', '-qq', *options.flat_map { |name, value| ['-o', "#{name}=#{value}"] }]
     end
     private_class_method :download, :sources, :apt_get
