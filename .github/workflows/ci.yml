@@ -1,6 +1,6 @@
 ---
-# Tests every change, and publishes a release for a tag source-VERSION. The tag vVERSION belongs to the compiled release.
-# Started by hand, it runs the release tier instead, and publishes nothing.
+# Tests every change. For a tag source-VERSION it also runs the gate, and then publishes the release; the tag vVERSION
+# belongs to the compiled release. Started by hand, it runs all long tests instead, and publishes nothing.
 name: CI
 
 on:
@@ -20,12 +20,18 @@ defaults:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 300
+    timeout-minutes: 360
     strategy:
       fail-fast: false
       matrix:
-        # 0 is .ci/run; the others are the shards of the release tier.
-        shard: ${{ fromJSON(github.event_name == 'workflow_dispatch' && '[1, 2, 3, 4, 5, 6]' || '[0]') }}
+        command: >-
+          ${{ fromJSON(
+            github.event_name == 'workflow_dispatch' && '[
+              "./run-tests rotation --shard 1/8", "./run-tests rotation --shard 2/8",
+              "./run-tests rotation --shard 3/8", "./run-tests rotation --shard 4/8",
+              "./run-tests rotation --shard 5/8", "./run-tests rotation --shard 6/8",
+              "./run-tests rotation --shard 7/8", "./run-tests rotation --shard 8/8"]' ||
+            github.ref_type == 'tag' && '[".ci/run", "./run-tests release"]' || '[".ci/run"]') }}
     container:
       image: ruby:4.0-slim-bookworm
       # The lab boots systemd containers on loop devices, and its overlays need an ordinary file system below them.
@@ -41,10 +47,10 @@ jobs:
         with:
           fetch-depth: 0 # the tests take earlier releases from the history
           persist-credentials: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - if: matrix.shard != 0
+      - if: matrix.command != '.ci/run'
         uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
@@ -53,16 +59,13 @@ jobs:
           path: |
             ~/.cache/ccache
             ~/.cache/galera-lint-cpp
-          key: compiled-${{ matrix.shard }}-${{ hashFiles('native/**', 'cmake/**') }}
-          restore-keys: compiled-${{ matrix.shard }}-
-      - if: matrix.shard == 0
-        run: .ci/run
-      - if: matrix.shard != 0
-        run: ./run-tests release --shard ${{ matrix.shard }}/6
+          key: compiled-${{ matrix.command }}-${{ hashFiles('native/**', 'cmake/**') }}
+          restore-keys: compiled-${{ matrix.command }}-
+      - run: ${{ matrix.command }}
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: test-logs-${{ matrix.shard }}
+          name: test-logs-${{ strategy.job-index }}
           path: build/test-results
 
   # The lab's scenarios from-git and from-archive run this job's tools (lab/lib/lab/site/module_repository.rb).

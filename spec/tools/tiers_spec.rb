@@ -5,6 +5,8 @@ require 'tmpdir'
 require_relative '../../tools/lib/tiers/command'
 require_relative '../../tools/lib/tiers/coverage'
 require_relative '../../tools/lib/tiers/log'
+require_relative '../../tools/lib/tiers/subject_check'
+require_relative '../../tools/lib/tiers/table'
 
 RSpec.describe Tiers do
   around { |example| Dir.mktmpdir { |folder| Dir.chdir(folder) { example.run } } }
@@ -60,6 +62,30 @@ RSpec.describe Tiers do
     it 'shows the first failure of a long log, and its end' do
       write('log', "#{"a\n" * 99}7: a_test.cc:1: Failure\n#{"b\xff\n" * 99}the end\n")
       expect(described_class.new('log').excerpt).to start_with('7: a_test.cc:1: Failure').and end_with("the end\n")
+    end
+  end
+
+  describe Tiers::SubjectCheck do
+    def problems(table, files)
+      write('table', table)
+      described_class.new(Tiers::Table.new('table'), files).problems
+    end
+
+    it "finds a file of the product that is among no subject's sources, although a search runs for it" do
+      table = "[votes]\nsources plans/votes.plan\n1 a\n[searches]\nalso plans/\n1 b\n"
+      expect(problems(table, %w[plans/votes.plan plans/new.plan plans/README.md docs/new.md]))
+        .to eq(['plans/new.plan is among the sources of no subject'])
+    end
+
+    it 'finds a pattern whose file is gone, and a subject that nothing selects' do
+      expect(problems("[votes]\nsources plans/{votes,gone}.plan\n1 a\n[lost]\n1 b\n", %w[plans/votes.plan]))
+        .to match([%r{votes names plans/gone.plan, which matches no file}, /lost needs both sources and commands/])
+    end
+
+    it 'fails when the gate takes more than four hours with two jobs' do
+      table = "[all]\nsources a\ngate 14400 a\ngate 14000 b\n99999 c\n"
+      expect(problems(table, %w[a])).to be_empty
+      expect(problems("#{table}gate 401 d\n", %w[a])).to match([/the gate takes 241 minutes, and may take 240/])
     end
   end
 

@@ -61,6 +61,11 @@ module Lab
       "the scenario itself is broken: #{e.full_message(highlight: false)}"
     end
 
+    # The path in the project of the file that defines the scenario
+    def file
+      @body.source_location.first.delete_prefix("#{File.expand_path('../../..', __dir__)}/")
+    end
+
     def log_dir
       Settings.path('scenarios', name)
     end

@@ -9,13 +9,15 @@ module Lab
       lab/scenarios [--list] [--platform [MEMBER=]PLATFORM]... [NAME...]: run named scenarios, or all, on the lab's real
       machines. Makes the lab first if it is not up. --platform says what members are made as, as for `lab/lab up`, where
       the scenario is not about that itself. Exits 0 only if all passed; the last line says how many did.
+      --list shows what each scenario is about, and --files where it is written.
     TEXT
 
     module_function
 
     def main(argv)
       return help if argv.intersect?(%w[-h --help help])
-      return list if argv == ['--list']
+      return list(&:summary) if argv == ['--list']
+      return list(&:file) if argv == ['--files']
 
       names = take_options(argv)
       unknown = names - Scenario::REGISTRY.keys
@@ -45,7 +47,7 @@ module Lab
     end
 
     def list
-      Scenario::REGISTRY.each_value { |scenario| puts "#{scenario.name.ljust(32)} #{scenario.summary}" }
+      Scenario::REGISTRY.each_value { |scenario| puts "#{scenario.name.ljust(32)} #{yield scenario}" }
       0
     end
 

@@ -1,32 +1,38 @@
 # frozen_string_literal: true
 
 require 'json'
-require 'open3'
 require 'optparse'
 require 'zlib'
+require_relative 'checkout'
 require_relative 'report'
 require_relative 'results'
 require_relative 'runner'
+require_relative 'schedule'
+require_relative 'selection'
 require_relative 'table'
 
 module Tiers
   # The command line of ./run-tests. It works in the project's directory.
   class Cli
     USAGE = <<~TEXT
-      usage: ./run-tests [ci|release] [OPTION...] [TEXT...]
+      usage: ./run-tests [ci|changed|release|rotation] [OPTION...] [TEXT...]
 
-      Installs and builds what the tests need, and runs one tier of tools/tiers.txt:
+      Installs and builds what the tests need, and runs commands of tools/tiers.txt:
 
           (none)     the unit tests, the plan tests, the specs, and a real recovery and restore.
                      Where the lab cannot run, it skips what needs the lab and says so.
           ci         what .ci/run adds to that for each change
-          release    all other tests, for hours. It continues with the commands that have not passed.
+          changed    the long tests that concern the files which your branch has changed
+          release    the gate: the long tests that a release must pass, in at most four hours
+          rotation   all long tests, or with --hours those that have not passed for longest
 
-      With TEXT, it runs only the commands that contain one. Results and logs are in build/test-results.
+      The last three continue with the commands that have not passed. With TEXT, only the commands run that contain
+      one. Results and logs are in build/test-results.
 
     TEXT
-    # Many commands of the short tiers wait for servers. A release's commands each run up to nine machines.
-    JOBS = { 'readme' => 3, 'ci' => 3, 'release' => 2 }.freeze
+    # Many commands of the short tiers wait for servers. A long test runs up to nine machines.
+    SHORT_JOBS = 3
+    LONG_JOBS = 2
 
     # Returns the exit code.
     def self.main(arguments)
@@ -43,16 +49,25 @@ module Tiers
     def initialize(arguments)
       @options = {}
       @texts = parser.parse(arguments, into: @options)
-      @tier = Table::TIERS.include?(@texts.first) ? @texts.shift.to_s : 'readme'
+      @tier = (Table::SHORT + Selection::LONG).include?(@texts.first) ? @texts.shift.to_s : 'readme'
+      raise Error, "--since is an option of './run-tests changed'" if @options[:since] && @tier != 'changed'
+
+      checkout = Checkout.new
       @table = Table.new
-      @results = Results.new(File.join('build/test-results', folder), commit)
+      @selection = Selection.new(@tier, @table, checkout, @options[:since])
+      @schedule = Schedule.new(@options.fetch(:jobs, @selection.long? ? LONG_JOBS : SHORT_JOBS).to_i)
+      @results = results(checkout)
       @report = Report.new(@results)
     end
 
     def call
-      commands = selected
-      return list(commands) if @options[:list]
-      return record(commands) if @options[:record]
+      wanted = selected
+      return record(wanted) if @options[:record]
+
+      commands = in_time(wanted)
+      @report.summary(commands) if @options[:list]
+      announce(commands, wanted - commands) if @options[:list] || @selection.long?
+      return true if @options[:list] || commands.empty?
 
       needs = IO.popen(%w[tools/check-host --missing], &:read).lines(chomp: true)
       needs.empty? ? run(commands) : run_without_lab(commands, needs)
@@ -63,46 +78,84 @@ module Tiers
     def parser
       OptionParser.new(USAGE) do |on|
         on.on('--list', 'only show the commands, their times and their results so far')
+        on.on('--since COMMIT', 'for changed: compare with this commit, not with the upstream branch or main')
+        on.on('--subject NAME,...', Array, 'run only the commands of these subjects')
+        on.on('--hours N', /\A\d+(?:\.\d+)?\z/, 'run only the most urgent commands, for about this time')
         on.on('--shard K/N', %r{\A\d+/\d{1,3}\z}, 'run part K of N, which take about the same time') do |text|
           part, parts = text.split('/').map(&:to_i)
           part.between?(1, parts) ? [part, parts] : raise(OptionParser::InvalidArgument, text)
         end
-        on.on('--restart', "forget these commands' results first")
-        on.on('--jobs N', /\A[1-9]\d*\z/, 'run N commands at a time (default: 3, for a release 2)')
-        on.on('--record', 'only write the times of the commands that have passed into tools/tiers.txt')
+        on.on('--restart', 'also run the commands that have passed')
+        on.on('--jobs N', /\A[1-9]\d*\z/, 'run N commands at a time (default: 3, for long tests 2)')
+        on.on('--record', 'only write measured times into tools/tiers.txt, where it has estimates or is far off')
       end
     end
 
-    def selected
-      part, parts = @options.fetch(:shard, [1, 1])
-      shard = Table.shards(@table.commands(@tier), parts, JOBS.fetch(@tier)).fetch(part - 1)
-      return shard if @texts.empty?
-
-      @texts.flat_map do |text|
-        found = shard.select { |command| command.line.include?(text) }
-        found.any? ? found : raise(Error, "no command of the tier '#{@tier}' contains '#{text}'; --list shows them")
-      end.uniq
+    # All long tests share their results, so that the rotation knows what has run for a change or a release.
+    def results(checkout)
+      folder, tree = @selection.long? ? ['long', checkout.tree] : [@tier, nil]
+      Results.new(File.join('build/test-results', folder.to_s), checkout.commit, tree) do |command, earlier|
+        @selection.holds?(command, earlier)
+      end
     end
 
-    def list(commands)
-      @report.summary(commands)
-      puts "With #{jobs} at a time, these take about #{(Table.duration(commands, jobs) / 60).ceil} minutes. " \
-           "#{commands.count(&:measured?)} of the #{commands.size} times are measured."
-      true
+    # Shards follow the table's order, which is the same on each machine.
+    def selected
+      all = @selection.commands(@results)
+      all &= @options[:subject].flat_map { |name| subject(name).commands } if @options[:subject]
+      part, parts = @options.fetch(:shard, [1, 1])
+      all &= @schedule.shards(@table.commands & all, parts).fetch(part - 1)
+      @texts.empty? ? all : all & @texts.flat_map { |text| containing(text, all) }
+    end
+
+    def subject(name)
+      @table.subjects.find { |one| one.name == name } ||
+        raise(Error, "there is no subject '#{name}'; there are: #{@table.subjects.map(&:name).join(', ')}")
+    end
+
+    def containing(text, commands)
+      found = commands.select { |command| command.line.include?(text) }
+      found.any? ? found : raise(Error, "no command of the tier '#{@tier}' contains '#{text}'; --list shows them")
+    end
+
+    def in_time(commands)
+      return commands unless @options[:hours]
+
+      due = due(commands)
+      commands - (due - @schedule.within(@options[:hours].to_f * 3600, due))
+    end
+
+    def due(commands)
+      @options[:restart] || !@selection.long? ? commands : commands.reject { |command| @results.passed?(command) }
+    end
+
+    def announce(commands, postponed)
+      due = due(commands)
+      lines = [*@selection.reasons, "#{due.size} of #{commands.size} commands have to run. " \
+                                    "With #{@schedule.jobs} at a time, they take about #{minutes(due)} minutes."]
+      lines << "--hours leaves out #{postponed.size} more, which take #{minutes(postponed)} minutes." if postponed.any?
+      puts lines
+    end
+
+    def minutes(commands)
+      @schedule.seconds(commands).ceildiv(60)
     end
 
     def record(commands)
-      passed = commands.select { |command| @results.passed?(command) }
-      @table.record(passed.to_h { |command| [command.line, @results.of(command).fetch('seconds')] })
-      puts "#{Table::PATH} now has the measured times of #{passed.size} commands"
+      passed = commands.select { |command| @results.last_pass(command).positive? }
+      count = @table.record(passed.to_h { |command| [command.line, @results.last(command).fetch('seconds')] })
+      puts "#{passed.size} commands have a measured time, and #{count} lines of #{Table::PATH} have changed"
       true
     end
 
     def run(commands, left_out = [], needs = [])
-      return false unless system(release? ? 'tools/prepare-tests --release' : 'tools/prepare-tests')
+      return false unless system(@selection.long? ? 'tools/prepare-tests --release' : 'tools/prepare-tests')
 
-      @results.forget(commands) if @options[:restart] || !release?
-      Runner.new(@results, @report, 'SEED' => seed).run(commands.reject { |one| @results.passed?(one) }, jobs)
+      due = due(commands)
+      @results.forget(due) if @options[:restart] || !@selection.long?
+      began = Process.clock_gettime(Process::CLOCK_MONOTONIC)
+      Runner.new(@results, @report, 'SEED' => seed).run(due, @schedule.jobs)
+      puts "#{due.size} commands took #{((Process.clock_gettime(Process::CLOCK_MONOTONIC) - began) / 60).ceil} minutes."
       @report.failures(commands)
       @report.summary(commands, left_out, needs)
       commands.all? { |command| @results.passed?(command) }
@@ -114,35 +167,13 @@ module Tiers
       raise Error, "the tier '#{@tier}' runs the lab, which needs#{list}" unless @tier == 'readme'
 
       puts 'This machine cannot run the lab. All other tests run, and the summary names what was skipped.'
-      run(commands.filter_map(&:without_lab), commands.reject(&:without_lab), needs)
-    end
-
-    def release?
-      @tier == 'release'
-    end
-
-    def jobs
-      @options.fetch(:jobs, JOBS.fetch(@tier)).to_i
-    end
-
-    # A release must not count the results of the one before.
-    def folder
-      release? ? "release-#{version}" : @tier
-    end
-
-    def version
-      JSON.parse(File.read('metadata.json')).fetch('version')
-    end
-
-    # The commit, with a mark if files differ from it. An unpacked archive has none.
-    def commit
-      name, status = Open3.capture2e('git describe --always --abbrev=8 --dirty --exclude="*"')
-      status.success? ? name.strip : 'unknown'
+      left_out, others = commands.partition(&:boots_machines?)
+      run(others, left_out, needs)
     end
 
     # Each version draws other random outages. They do not depend on the commit, so that a fix meets the same ones.
     def seed
-      (Zlib.crc32(version) % 1_000_000).to_s
+      (Zlib.crc32(JSON.parse(File.read('metadata.json')).fetch('version')) % 1_000_000).to_s
     end
   end
 end

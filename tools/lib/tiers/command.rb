@@ -52,15 +52,6 @@ module Tiers
       program.start_with?('lab/', 'bench/')
     end
 
-    # The command for a host that cannot run the lab, or nil if there is none. Such a host cannot enter the lab's root
-    # trees either, so the specs run with its own Puppet.
-    def without_lab
-      own_puppet = line.sub(%r{\Atools/test-on puppet8 }, 'tools/test-on puppet7 ')
-      return Command.new(own_puppet, seconds, measured: false) if own_puppet != line
-
-      self unless boots_machines? || program.start_with?('tools/test-', 'tools/with-mariadb')
-    end
-
     # Returns whether the command has passed. However it ends, nothing of its process group is left.
     def run(environment, log)
       waiter = File.open(log, 'a') do |output|

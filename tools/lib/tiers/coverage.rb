@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 require 'shellwords'
+require_relative 'test_names'
 
 module Tiers
   # Compares the project's tests with the commands of the tiers. It works in the project's directory.
@@ -12,25 +13,20 @@ module Tiers
     # What a command runs of a test. +tag+ is that of RSpec's --tag, or nil for all examples.
     Run = Struct.new(:test, :conditions, :tag, :line)
 
-    SPECS = '{spec,lab/spec,native/tests}/**/*_{spec,check}.rb'
     PROGRAMS = '{tools/{check,lint,test}-*,tools/crash-sweep,lab/*outages,lab/*-sweep}'
     # check-host tests the machine, and check-selinux needs the policy of Enterprise Linux.
     NO_TESTS = %w[tools/check-host tools/check-selinux].freeze
-    # The programs that choose their spec files themselves
-    FOLDERS = { 'tools/test-bolt' => 'spec/bolt', 'tools/test-comparison' => 'spec/comparison',
-                'tools/test-connectors' => 'spec/connectors',
-                'tools/test-probe' => 'spec/probe', 'tools/test-proxy' => 'spec/proxy',
-                'tools/test-transfer' => 'spec/transfer', 'tools/test-standby' => 'native/tests/standby' }.freeze
-    CONDITION = /\A(debian1[13]|puppet7|openvox\d+|ruby[\d.]+|current-rclone|dev|tsan|GALERA_SEEDS=.*)\z/.freeze
+    CONDITION = /\A(debian1[13]|puppet\d|openvox\d+|ruby[\d.]+|current-rclone|dev|tsan|GALERA_SEEDS=.*)\z/
 
     # +lines+ are the commands of all tiers. The block gets options of ctest, and returns the name and the command of
     # each test that they select.
     def initialize(lines, scenarios, &ctest)
       @lines = lines
       @ctest = ctest
-      @specs = Dir.glob(SPECS).grep_v(%r{\Aspec/fixtures/}).sort
-      @programs = Dir.glob(PROGRAMS).select { |path| File.executable?(path) }.sort - NO_TESTS
-      @tests = @specs + scenarios.map { |name| "scenario #{name}" } + ctest.call([]).keys.map { |name| "ctest #{name}" }
+      @names = TestNames.new
+      @programs = Dir.glob(PROGRAMS).select { |path| File.executable?(path) } - NO_TESTS
+      @tests = [*@names.specs, *scenarios.map { |name| "scenario #{name}" },
+                *ctest.call([]).keys.map { |name| "ctest #{name}" }]
     end
 
     def problems
@@ -65,47 +61,20 @@ module Tiers
     def runs_of(words, line, conditions = words.grep(CONDITION))
       return ctest_runs(words, line, conditions) if words.include?('ctest')
 
-      tag = after(words, '--tag').first || (words & %w[--example -e]).first
+      tag = TestNames.after(words, '--tag').first || (words & %w[--example -e]).first
       tests_of(words).map { |test| Run.new(test, conditions, tag, line) }
     end
 
     # A test of ctest may itself run specs. The labels are those of the release's build, whatever the preset.
     def ctest_runs(words, line, conditions)
-      @ctest.call(after(words, '--preset').drop(1) - %w[--verbose]).flat_map do |name, command|
+      @ctest.call(TestNames.after(words, '--preset').drop(1) - %w[--verbose]).flat_map do |name, command|
         relative = command.map { |word| word.delete_prefix("#{Dir.pwd}/") }
         [Run.new("ctest #{name}", conditions, nil, line), *runs_of(relative, line, conditions)]
       end
     end
 
     def tests_of(words)
-      return after(words, 'lab/scenarios').map { |name| "scenario #{name}" } if words.include?('lab/scenarios')
-      return ["spec/backup/#{after(words, 'tools/test-backup').first}_check.rb"] if words.include?('tools/test-backup')
-      return [consistency_check(words)] if words.include?('tools/test-consistency')
-
-      own = FOLDERS.slice(*words).values
-      return own.flat_map { |folder| specs_in(folder, '.rb') } if own.any?
-      return [] unless words.any? { |word| word.match?(%r{\A(rspec|tools/test-on)\b}) }
-
-      words.grep(%r{\A(lab/)?spec\b}).flat_map { |word| specs_named(word) }
-    end
-
-    def consistency_check(words)
-      "spec/consistency/#{(words & %w[repairs votes]).first || 'cluster'}_check.rb"
-    end
-
-    # RSpec gets folders, files, and patterns that the shell expands.
-    def specs_named(word)
-      return specs_in(word, '_spec.rb') if File.directory?(word)
-
-      word.include?('*') ? Dir.glob(word) : [word]
-    end
-
-    def specs_in(folder, ending)
-      @specs.select { |path| path.start_with?("#{folder}/") && path.end_with?(ending) }
-    end
-
-    def after(words, word)
-      words.drop_while { |one| one != word }.drop(1)
+      @names.specs_of(words) + @names.scenarios_of(words).map { |name| "scenario #{name}" }
     end
 
     def unused_programs
@@ -113,7 +82,7 @@ module Tiers
     end
 
     def unbuilt_sources
-      Dir.glob('native/tests/*/*_test.cc').sort.reject do |source|
+      Dir.glob('native/tests/*/*_test.cc').reject do |source|
         File.read(File.join(File.dirname(source), 'CMakeLists.txt')).split(/[\s()]/).include?(File.basename(source))
       end
     end

@@ -3,7 +3,7 @@
 module Tiers
   # Reads the output of a command: how many tests RSpec, GoogleTest or the lab have counted, and what failed.
   class Log
-    FAILURE = /^Failures:|: Failure$|ERROR: .*Sanitizer|^--- .*: FAILED/.freeze
+    FAILURE = /^Failures:|: Failure$|ERROR: .*Sanitizer|^--- .*: FAILED/
 
     def initialize(path)
       @text = File.read(path, encoding: Encoding::UTF_8).scrub

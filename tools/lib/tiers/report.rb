@@ -39,11 +39,15 @@ module Tiers
       verdict, commit, seconds = @results.of(command).values_at('verdict', 'commit', 'seconds')
       see = ": see #{@results.path(command)}"
       # The log of a command that was stopped may already show failures.
-      return row('stopped', time(command), command.line + see) if !verdict && File.exist?(@results.path(command))
+      return row('stopped', time(command), command.line + see) if stopped?(command)
       return row('not run', time(command), command.line) unless verdict
 
       earlier = " (on #{commit})" unless commit == @results.commit
       row(verdict, "#{seconds} s", "#{command.line}#{earlier}#{see if verdict != 'passed' || command.benchmark?}")
+    end
+
+    def stopped?(command)
+      @results.last(command).empty? && File.exist?(@results.path(command))
     end
 
     def time(command)

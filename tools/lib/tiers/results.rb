@@ -5,20 +5,35 @@ require 'json'
 require_relative 'log'
 
 module Tiers
-  # Keeps the result and the log of each command in a folder, so that a later run can continue with the rest.
+  # Keeps the last result and log of each command in a folder, so that a later run can continue with the rest.
   class Results
     attr_reader :commit
 
-    # +commit+ names the code under test.
-    def initialize(folder, commit)
+    # +commit+ names the code under test for people, and +tree+ is Checkout#tree. The block gets a command and the
+    # tree of its last result, and returns whether that result still holds.
+    def initialize(folder, commit, tree, &holds)
       @folder = folder
       @commit = commit
+      @tree = tree
+      @holds = holds
     end
 
-    # The fields that `record` has stored, or none if the command has not ended yet
-    def of(command)
+    # The fields that `record` has stored, or none if the command has never ended
+    def last(command)
       file = path(command, 'result.json')
       File.exist?(file) ? JSON.parse(File.read(file)) : {}
+    end
+
+    # The same, or none if that result is outdated
+    def of(command)
+      result = last(command)
+      result.any? && @holds.call(command, result['tree']) ? result : {}
+    end
+
+    # The Unix time at which the command has ended well: 0 if it has never ended, and -1 if its last run has failed.
+    def last_pass(command)
+      result = last(command)
+      result['verdict'] == 'FAILED' ? -1 : result.fetch('ended', 0)
     end
 
     def passed?(command)
@@ -31,13 +46,13 @@ module Tiers
 
     # Yields the path of an empty log, and stores the block's answer to whether the command has passed.
     def record(command)
-      # Uncommitted changes may have a fix, although the commit is the same.
-      failed_here = of(command).values_at('verdict', 'commit') == ['FAILED', commit] && !commit.end_with?('-dirty')
+      failed_here = last(command).values_at('verdict', 'tree') == ['FAILED', @tree]
       log = new_log(command)
       began = Process.clock_gettime(Process::CLOCK_MONOTONIC)
       passed = yield log
       seconds = (Process.clock_gettime(Process::CLOCK_MONOTONIC) - began).ceil
-      fields = { verdict: verdict(passed, failed_here), commit: commit, seconds: seconds }
+      fields = { verdict: verdict(passed, failed_here), commit: commit, tree: @tree, seconds: seconds,
+                 ended: Time.now.to_f }
       File.write(path(command, 'new'), JSON.generate(fields.merge(counts(Log.new(log), passed))))
       File.rename(path(command, 'new'), path(command, 'result.json'))
     end

@@ -1,65 +1,98 @@
 # frozen_string_literal: true
 
 require_relative 'command'
+require_relative 'error'
+require_relative 'subject'
 
 module Tiers
-  class Error < StandardError; end
-
-  # Reads and updates tools/tiers.txt, which lists the commands of each tier with their times.
+  # Reads and updates tools/tiers.txt, which lists the commands of the short tiers and of each subject.
   class Table
     PATH = 'tools/tiers.txt'
-    TIERS = %w[readme ci release].freeze
-    ENTRY = /\A *(?<estimate>~)?(?<seconds>\d+) +(?<line>\S.*?)\s*\z/.freeze
+    SHORT = %w[readme ci].freeze
+    HEADING = /\A\[(?<name>[a-z0-9-]+)\]\s*\z/
+    PATTERNS = /\A(?<kind>sources|also) +(?<patterns>\S.*)\z/
+    ENTRY = /\A(?<gate>gate)? *(?<estimate>~)?(?<seconds>\d+) +(?<line>\S.*?)\s*\z/
+    # Times differ by this factor between hosts, and with the commands that run beside them.
+    FAR_OFF = 2
 
-    # Divides commands into +count+ parts that take about the same time with +jobs+ commands at once.
-    def self.shards(commands, count, jobs)
-      ordered = commands.sort_by.with_index { |command, at| [-duration([command], jobs), at] }
-      ordered.each_with_object(Array.new(count) { [] }) do |command, parts|
-        parts.min_by { |part| duration(part, jobs) }&.push(command)
-      end
-    end
-
-    # The seconds that commands take if +jobs+ of them always run at once
-    def self.duration(commands, jobs)
-      commands.sum(0.0) { |command| command.seconds.fdiv(command.alone? ? 1 : jobs) }
-    end
+    # +gate+ has the long tests that a release must pass.
+    attr_reader :gate
 
     def initialize(path = PATH)
       @path = path
-      @tiers = TIERS.to_h { |name| [name, []] }
-      tier = nil
-      File.foreach(path, chomp: true).with_index(1) { |text, number| tier = read(text, tier, "#{path}:#{number}") }
-    end
-
-    def commands(tier)
-      @tiers.fetch(tier)
-    end
-
-    # Writes measured seconds, by command line, into the file. All else in it stays as it is.
-    def record(seconds)
-      updated = File.readlines(@path).map do |text|
-        line = text[ENTRY, 'line']
-        line && seconds.key?(line) ? "#{seconds.fetch(line).to_s.rjust(5)}  #{line}\n" : text
+      @sections = SHORT.to_h { |name| [name, Subject.new(name)] }
+      @gate = []
+      section = nil
+      File.foreach(path, chomp: true).with_index(1) do |text, number|
+        section = read(text, section, "#{path}:#{number}") unless text.match?(/\A\s*(#|\z)/)
       end
-      File.write(@path, updated.join)
+    end
+
+    def short(tier)
+      @sections.fetch(tier).commands
+    end
+
+    def subjects
+      @sections.except(*SHORT).values
+    end
+
+    def long
+      subjects.flat_map(&:commands)
+    end
+
+    def commands
+      @sections.values.flat_map(&:commands)
+    end
+
+    # Writes measured seconds, by command line, in place of estimates and of times that are far off. Returns the number
+    # of lines that have changed.
+    def record(seconds)
+      before = File.readlines(@path)
+      after = before.map do |text|
+        entry = ENTRY.match(text)
+        measured = entry && seconds[entry[:line].to_s]
+        next text unless entry && measured && (entry[:estimate] || far_off?(entry[:seconds].to_i, measured))
+
+        "#{entry[:gate].to_s.ljust(4)}#{measured.to_s.rjust(6)}  #{entry[:line]}\n"
+      end
+      File.write(@path, after.join)
+      (after - before).size
     end
 
     private
 
-    # Returns the tier to which the next line belongs.
-    def read(text, tier, place)
-      return tier if text.match?(/\A\s*(#|\z)/)
+    # Less than a minute changes no estimate.
+    def far_off?(listed, measured)
+      (listed - measured).abs > 60 && [listed, measured].max > FAR_OFF * [listed, measured].min
+    end
 
-      heading = TIERS.find { |name| text.strip == "[#{name}]" }
-      return heading if heading
+    # Returns the section to which the next line belongs.
+    def read(text, section, place)
+      name = text[HEADING, 'name']
+      return @sections[name] ||= Subject.new(name) if name
 
-      line = text[ENTRY, 'line']
-      unless tier && line
-        raise Error, "#{place}: expected one of [#{TIERS.join('], [')}], or below it seconds and a command"
+      unless section && (add_command(text, section) || add_patterns(text, section))
+        raise Error, "#{place}: expected [NAME], or below it 'sources PATH…', 'also PATH…', or seconds and a command"
       end
 
-      commands(tier) << Command.new(line, text[ENTRY, 'seconds'].to_i, measured: !text[ENTRY, 'estimate'])
-      tier
+      section
+    end
+
+    def add_command(text, section)
+      entry = ENTRY.match(text)
+      return unless entry
+
+      command = Command.new(entry[:line].to_s, entry[:seconds].to_i, measured: !entry[:estimate])
+      gate << command if entry[:gate]
+      section.commands << command
+    end
+
+    def add_patterns(text, section)
+      found = PATTERNS.match(text)
+      return unless found
+
+      patterns = found[:patterns].to_s.split.flat_map { |pattern| Subject.expand(pattern) }
+      (found[:kind] == 'sources' ? section.sources : section.also).concat(patterns)
     end
   end
 end

@@ -1,0 +1,5 @@
+---
+inherit_from: ../../../.rubocop.yml
+
+AllCops:
+  TargetRubyVersion: 4.0
