@@ -47,9 +47,9 @@ module Rewrites
               'SET foreign_key_checks = 0; INSERT child SELECT id, u FROM t', true],
     'checks, and generated and invisible columns' =>
       ['CREATE TABLE t (id INT PRIMARY KEY, n INT CHECK (n > 0), s INT AS (n + 1) STORED, v INT AS (n + 2) VIRTUAL, ' \
-       'h INT INVISIBLE, KEY (v)); SET check_constraint_checks = 0; ' \
-       'INSERT t (id, n, h) SELECT seq, 0, seq FROM seq_1_to_3000',
-       "SET check_constraint_checks = 0; #{TIME}, ADD ms INT AS (MICROSECOND(at)) STORED", true],
+       'h INT INVISIBLE, KEY (v)); INSERT t (id, n, h) SELECT seq, seq, seq FROM seq_1_to_3000',
+       "#{TIME}, ADD ms INT AS (MICROSECOND(at)) STORED; SET check_constraint_checks = 0; " \
+       'INSERT t (id, n) VALUES (0, 0)', true],
     'odd values' =>
       ["SET sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES'; " \
        'CREATE TABLE t (id INT AUTO_INCREMENT PRIMARY KEY, ' \
@@ -59,7 +59,8 @@ module Rewrites
        "POINT(1, 2), 'some words'), (1, NULL, 0, NULL, '', NULL, NULL, NULL)", TIME, true],
     'a key of several columns' =>
       [keyed_by('a BIGINT UNSIGNED, b DATETIME(6), c BINARY(2), PRIMARY KEY (a, b, c)',
-                '18446744073709551615 - seq MOD 3, FROM_UNIXTIME(1 + seq MOD 7 / 3), UNHEX(HEX(seq + 4096))'), TIME, true],
+                '18446744073709551615 - seq MOD 3, FROM_UNIXTIME(1 + seq MOD 7 / 3), UNHEX(HEX(seq + 4096))'),
+       TIME, true],
     'a text as key' =>
       [keyed_by('k VARCHAR(20) CHARACTER SET latin1 PRIMARY KEY',
                 "CONCAT(ELT(1 + seq MOD 3, 'ä', 'B', '''\\\\'), seq)"),

@@ -98,7 +98,8 @@ module PuppetX
         # {hash => how many rows have it}; nil if DDL has changed the table.
         def row_hashes(session, table, among = nil)
           only = " WHERE #{table.row_hash} IN (#{among.map { |hash| Integer(hash) }.join(', ')})" if among
-          query = "SELECT #{table.row_hash}, COUNT(*) FROM #{Table.quoted(table.key)}#{only} GROUP BY 1"
+          # As a number, MariaDB 10.5 would cut a hash down to 2^63 - 1 when the condition leaves one group.
+          query = "SELECT CONCAT(#{table.row_hash}), COUNT(*) FROM #{Table.quoted(table.key)}#{only} GROUP BY 1"
           rows = session.query(Sql.guarded(query), timeout: nil) { @comparison.tick('examining the differences') }
           rows.to_h { |hash, count| [hash.to_s, count.to_i] } unless rows.any? { |row| row.first == 'error' }
         end
