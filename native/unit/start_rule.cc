@@ -27,6 +27,17 @@ Refusal refuse_to_overwrite(const std::string& rows, std::vector<Step> marks = {
       std::move(marks)};
 }
 
+// Galera bootstraps if the first host of the list is empty or 0.0.0.0, and with its backend dummy://.
+bool begins_with_peer(std::string_view address) {
+  constexpr std::string_view kScheme = "gcomm://";
+  if (!address.starts_with(kScheme)) return false;
+  address.remove_prefix(kScheme.size());
+  std::string_view host = address.substr(0, address.find_first_of(",/?#"));
+  if (const auto user = host.find('@'); user != std::string_view::npos) host.remove_prefix(user + 1);
+  if (std::ranges::count(host, ':') == 1) host = host.substr(0, host.find(':'));
+  return !host.empty() && host != "0.0.0.0";
+}
+
 // Each rule either ends the decision, or adds to the start. Later rules see the files as the steps so far leave them.
 class StartRule {
  public:
@@ -39,7 +50,7 @@ class StartRule {
     if (auto end = check_release()) return *end;
     fit_buffer_pool(facts_, start_);
     if (auto end = has_grant() ? prepare_to_bootstrap() : prepare_to_join()) return *end;
-    if (auto end = check_cluster_address()) return *end;
+    if (auto end = check_own_bootstrap()) return *end;
     // systemd has checked this, too, but before a crash recovery that may have taken hours.
     if (facts_.is_held) {
       return Refusal{
@@ -226,16 +237,21 @@ class StartRule {
     start_.arguments.push_back("--wsrep_start_position=" + std::string(kZeroUuid) + ":-1");
   }
 
-  // "gcomm://" without any address makes a new cluster (invariant S26).
-  [[nodiscard]] End check_cluster_address() const {
-    const std::string address =
-        datadir::last_value(facts_.options, "wsrep_cluster_address", "wsrep_cluster_a").value_or("");
-    if (has_grant() || address.substr(0, address.find('?')) != "gcomm://") return std::nullopt;
-    return Refusal{
-        "an option file sets wsrep_cluster_address = gcomm:// without an address: that would bootstrap a new cluster, "
-        "so "
-        "mariadbd is not started. Remove the setting ('grep -rs wsrep_cluster_address /etc/my.cnf* /etc/mysql'). " +
-        advice_for_stopped_cluster()};
+  // Only a grant makes a new cluster (invariant S26). The values are mariadbd's own, so their spelling does not matter.
+  [[nodiscard]] End check_own_bootstrap() const {
+    if (has_grant() || !facts_.settings.has_wsrep_on()) return std::nullopt;
+    const std::string address = facts_.settings.value("wsrep-cluster-address");
+    const auto refusal = [](const std::string& setting, const std::string& pattern) {
+      return Refusal{"an option file or MYSQLD_OPTS sets " + setting +
+                     ": that would bootstrap a new cluster, so mariadbd is not started. Remove the setting "
+                     "('grep -Rsi " +
+                     pattern + " /etc/my.cnf* /etc/mysql', 'systemctl show-environment', 'systemctl cat mariadb'). " +
+                     advice_for_stopped_cluster()};
+    };
+    if (facts_.settings.value("wsrep-new-cluster") == "TRUE") return refusal("wsrep_new_cluster", "wsrep.new");
+    if (address.empty() || begins_with_peer(address)) return std::nullopt;
+    return refusal("a wsrep_cluster_address that does not begin with gcomm:// and a member's address",
+                   "wsrep.cluster.a");
   }
 
   // The position that InnoDB knows goes to the provider, as in the distribution's own unit. Older units have recovered

@@ -518,26 +518,28 @@ RSpec.describe 'galera-unit start' do
     FakeMariadbd.configure(@directory, "--datadir=#{@directory}", *settings)
   end
 
-  ['--wsrep_cluster_address=gcomm://', '--wsrep-cluster-address=gcomm://',
-   '--loose-wsrep-cluster-address=gcomm://?pc.wait_prim=no'].each do |setting|
-    it "S26 does not start where a file says #{setting}" do
-      defaults('--wsrep_cluster_address=gcomm://192.0.2.1', setting, '--bind-address=0.0.0.0')
-      out, err, status = start
-      expect([out, status.exitstatus, err]).to match(['', 1, /bootstrap a new cluster, so mariadbd is not started/])
+  # spec/starts/new_cluster_check.rb has the spellings, with a real server.
+  describe 'S26 without a grant' do
+    addresses = %w[gcomm:// gcomm://?pc.wait_prim=no gcomm://,db2 gcomm://0.0.0.0 gcomm://0.0.0.0:4567,db2 gcomm://:4567
+                   gcomm:/// gcomm://me@ dummy://]
+    ['wsrep-new-cluster  TRUE', *addresses.map { |address| "wsrep-cluster-address  #{address}" }].each do |setting|
+      it "does not start where mariadbd has #{setting}" do
+        File.write(path('help'), "#{setting}\n", mode: 'a')
+        out, err, status = start
+        expect([out, status.exitstatus, err]).to match(['', 1, /bootstrap a new cluster, so mariadbd is not started/])
+      end
     end
   end
 
-  it 'S26 does not start with such an argument' do
-    expect(start('--wsrep_cluster_address=gcomm://')[2].exitstatus).to eq(1)
-  end
-
-  it 'starts where the last word has an address' do
-    defaults('--wsrep_cluster_address=gcomm://', '--wsrep_cluster_address=gcomm://192.0.2.1,192.0.2.2?a=b')
-    expect(start.first).to eq("mariadbd --wsrep_start_position=U:7\n")
+  %w[gcomm://192.0.2.1,192.0.2.2?a=b gcomm://db2:4567,,0.0.0.0 gcomm://[fd00::1]:4567 gcomm://::1].each do |address|
+    it "starts with the address #{address}" do
+      File.write(path('help'), "wsrep-new-cluster  FALSE\nwsrep-cluster-address  #{address}\n", mode: 'a')
+      expect(start.first).to eq("mariadbd --wsrep_start_position=U:7\n")
+    end
   end
 
   it 'starts a new cluster by a token whatever the addresses are' do
-    defaults('--wsrep_cluster_address=gcomm://')
+    File.write(path('help'), "wsrep-cluster-address  gcomm://\n", mode: 'a')
     token('boot-1', 'g1')
     expect(start.first).to include('--wsrep-new-cluster')
   end
