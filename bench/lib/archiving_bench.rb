@@ -1,6 +1,8 @@
 # frozen_string_literal: true
 
-require_relative 'archiving_bench/member'
+require 'etc'
+require_relative '../../spec/rig/rig'
+require_relative 'archiving_bench/archiver'
 require_relative 'median'
 
 # Commits a second of three members on loopback: without binary logs, with them, and with archivers, too.
@@ -24,8 +26,8 @@ class ArchivingBench
       with_cluster(logs: false) { measure('without binary logs') }
       with_cluster(logs: true) do
         measure('with binary logs')
-        @members.each(&:start_archiver).each(&:wait_for_archive)
-        measure('archived') { @members.each(&:wait_for_archive) }
+        @archivers = @members.map { |member| Archiver.new(member) }.each(&:wait_for_archive)
+        measure('archived') { @archivers.each(&:wait_for_archive) }
       end
     end
     print_table
@@ -34,12 +36,14 @@ class ArchivingBench
   private
 
   def with_cluster(logs:)
-    @members = (1..3).map { |number| Member.new(number, logs: logs) }
-    @members.each(&:start)
+    @archivers = []
+    @members = Rig.members(3, provider: ['gcache.size=64M'])
+    @members.each { |one| one.settings = [Archiver::BACKUP::Logs::Settings.new([], '', [], one.name).content] } if logs
+    Rig.form(*@members)
     @members.first.sql('CREATE DATABASE bench; CREATE TABLE bench.t (id SERIAL, text CHAR(128))')
     yield
   ensure
-    @members.each(&:remove)
+    [*@archivers, *@members].each(&:remove)
   end
 
   def measure(name)
@@ -53,8 +57,11 @@ class ArchivingBench
     @results[name] << Result.new(commits / SECONDS, *used)
   end
 
+  # Of the servers, and of the archivers with the programs that they have run
   def cpu_seconds
-    @members.map(&:cpu_seconds).transpose.map(&:sum)
+    [@members, @archivers].map do |all|
+      all.sum { |one| File.read("/proc/#{one.pid}/stat").split[13, 4].sum(&:to_f) } / Etc.sysconf(Etc::SC_CLK_TCK)
+    end
   end
 
   def print_table

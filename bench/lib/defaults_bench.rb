@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
 require_relative '../../lib/puppet_x/galera/system/sync_attribute'
-require_relative '../../spec/reports/watched_cluster'
+require_relative '../../spec/rig/watched_cluster'
 require_relative '../../spec/support/module_haproxy'
 require_relative 'median'
 
@@ -31,7 +31,7 @@ class DefaultsBench
   def initialize(rounds = 3, seconds = 4)
     @rounds = rounds
     @seconds = seconds
-    @servers = WatchedCluster.servers
+    @servers = WatchedCluster.members('innodb_log_file_size = 256M', binlogs: false)
   end
 
   def call
@@ -50,7 +50,7 @@ class DefaultsBench
   private
 
   def prepare
-    WatchedCluster.form(*@servers) { %w[--skip-log-bin --innodb-log-file-size=256M] + WatchedCluster::DEFAULTS }
+    WatchedCluster.form(*@servers)
     start_proxy
     @servers.each { |one| one.await { |now| %w[writer candidate].include?(now['writer']) } }
     @writer = @servers.find { |one| one.await { |now| break now['writer'] == 'writer' } } or abort 'there is no writer'

@@ -9,19 +9,20 @@ class RepairsBench
   IDLE_SECONDS = 40
 
   def rewrite(*sizes)
-    cluster = RepairedCluster.new(RepairedCluster::CURRENT)
+    cluster = RepairedCluster.new
     sizes.each { |rows| puts rewrite_once(cluster, Integer(rows)) }
   ensure
     cluster&.remove
   end
 
   def survey(tables, release = nil)
-    member, *unused = WatchedCluster.servers
+    member, *unused = WatchedCluster.members('innodb_flush_log_at_trx_commit = 0', 'skip_sync_frm',
+                                             'loose_innodb_data_file_write_through = OFF', binlogs: false)
     unused.each(&:unwatch)
-    WatchedCluster.form(member) { ['--skip-log-bin', '--innodb-flush-log-at-trx-commit=0', '--skip-sync-frm'] }
-    Open3.capture2e('mariadb', "--socket=#{member.socket}", stdin_data: tenants(Integer(tables)))
+    WatchedCluster.form(member)
+    member.sql(tenants(Integer(tables)))
     ['current', *release].each do |name|
-      puts "#{name}, #{tables} tables: #{survey_once(member, RepairedCluster.variant(name).watcher)}"
+      puts "#{name}, #{tables} tables: #{survey_once(member, RepairedCluster.release(name).program('galera-watch'))}"
     end
   end
 
@@ -45,7 +46,7 @@ class RepairsBench
 
   def in_thousands(cluster, rows)
     statements = (1..rows).step(1000).map { |from| "#{yield from, [from + 999, rows].min};\n" }.join
-    Open3.capture2e('mariadb', "--socket=#{cluster.writer.socket}", stdin_data: statements)
+    cluster.sql(statements)
     cluster.all.each { |one| one.sql('SET wsrep_sync_wait = 15; SELECT 1') }
   end
 
@@ -64,7 +65,7 @@ class RepairsBench
   end
 
   def longest_commit(cluster, rows)
-    session = PuppetX::Galera::Session.new(PuppetX::Galera::Server.new(command: cluster.writer))
+    session = PuppetX::Galera::Session.new(cluster.writer.server)
     times = []
     client = Thread.new do
       until Thread.current[:stopping]

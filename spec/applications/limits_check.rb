@@ -22,7 +22,7 @@ RSpec.describe 'Statements that applications must avoid' do
   end
 
   def wait_for_log(name, text)
-    Timeout.timeout(60) { sleep 0.2 until cluster.log(name).include?(text) }
+    Timeout.timeout(60) { sleep 0.2 until cluster[name].log.include?(text) }
   end
 
   it 'IMPORT TABLESPACE fills the table on one member, which an update of these rows gets voted out' do
@@ -42,9 +42,10 @@ RSpec.describe 'Statements that applications must avoid' do
 
   it 'a member applies its own CREATE TABLE … SELECT again, if that was the last write before its restart' do
     execute('db3', 'CREATE TABLE copy (PRIMARY KEY (seq)) SELECT seq FROM seq_1_to_10')
-    cluster.restart('db3')
+    cluster['db3'].stop
+    cluster['db3'].launch
     wait_for_log('db3', 'Failed on preordered')
-    expect(cluster.log('db3')).to include("Table 'copy' already exists")
+    expect(cluster['db3'].log).to include("Table 'copy' already exists")
   end
 
   # Why the module leaves them off: docs/development/schema-changes.md
@@ -63,10 +64,9 @@ RSpec.describe 'Statements that applications must avoid' do
 
     it 'a member that is away misses the part of a failed statement that has worked' do
       cluster.sql('CREATE USER former')
-      cluster.restart('db3') do
-        expect { execute('db1', 'DROP USER former, missing') }.to raise_error(Puppet::Error, /1396/)
-      end
-      Timeout.timeout(60) { sleep 0.2 until cluster.server('db3').status.synced? }
+      cluster['db3'].stop
+      expect { execute('db1', 'DROP USER former, missing') }.to raise_error(Puppet::Error, /1396/)
+      cluster['db3'].start
       expect(%w[db1 db3].map { |name| execute(name, "SELECT COUNT(*) FROM mysql.user WHERE User = 'former'") })
         .to eq(%w[0 1])
     end

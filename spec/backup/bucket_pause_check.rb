@@ -5,7 +5,7 @@
 $LOAD_PATH.unshift(File.expand_path('../../lib', __dir__))
 require_relative '../../bench/lib/backup_bench/data'
 require_relative '../support/bucket_context'
-require_relative '../support/galera_server'
+require_relative '../rig/rig'
 require 'puppet_x/galera/backup/run'
 
 RSpec.describe 'a backup whose upload is slow or pauses' do
@@ -15,7 +15,7 @@ RSpec.describe 'a backup whose upload is slow or pauses' do
   backup = PuppetX::Galera::Backup
 
   before(:context) do
-    @galera = GaleraServer.new('innodb_log_file_size = 96M', 'innodb_flush_log_at_trx_commit = 2')
+    @galera = Rig.server('innodb_log_file_size = 96M', 'innodb_flush_log_at_trx_commit = 2')
     @galera.sql("#{BackupBench::Data.sql(700_000_000)} CREATE TABLE hot (id INT PRIMARY KEY, v BLOB); " \
                 'INSERT INTO hot SELECT seq, 0 FROM seq_1_to_500; FLUSH LOCAL TABLES t0, t1, t2, t3 FOR EXPORT')
   end
@@ -107,7 +107,7 @@ RSpec.describe 'a backup whose upload is slow or pauses' do
   it 'releases its lock during a pause' do
     @galera.sql('CREATE TABLE bulk.locked ENGINE=MyISAM SELECT * FROM bulk.t0')
     made = back_up('verify' => false, 'upload_rate' => '20M') do
-      script = child('^bash /run-backup ')
+      script = child("^bash #{Rig::LIBEXEC}/run-backup ")
       sleep(0.01) until File.read("/proc/#{script}/fd/2").include?('locked.MY')
       paused(uploader) { Timeout.timeout(50) { sleep(0.1) while child('^mariadb-backup ') } }
     end

@@ -3,7 +3,7 @@
 # Run by tools/test-backup, with a real Galera server, mariadb-backup, rclone and MinIO. Faults come from a fake.
 $LOAD_PATH.unshift(File.expand_path('../../lib', __dir__))
 require_relative '../support/bucket_context'
-require_relative '../support/galera_server'
+require_relative '../rig/rig'
 require 'puppet_x/galera/backup/preparation'
 require 'puppet_x/galera/backup/requested_run'
 require 'puppet_x/galera/backup/target'
@@ -16,7 +16,7 @@ RSpec.describe 'backups of a real server in a bucket' do
   manual = File.read(File.expand_path('../../docs/backup-repositories.md', __dir__))
 
   before(:context) do
-    @galera = GaleraServer.new
+    @galera = Rig.server
     @galera.sql('CREATE DATABASE shop; USE shop; CREATE TABLE orders (id SERIAL PRIMARY KEY, note BLOB); ' \
                 'INSERT INTO orders SELECT seq, UNHEX(SHA2(seq, 512)) FROM seq_1_to_40000')
   end

@@ -158,7 +158,9 @@ RSpec.describe 'a restore after random statements' do
     FileUtils.rm_rf(folder)
     FileUtils.mkdir_p(folder)
     FileUtils.cp_r('/srv/backups', folder)
-    %w[mysql db2].each { |one| FileUtils.cp(Dir["/var/lib/#{one}/galera-bin.*"], *FileUtils.mkdir("#{folder}/#{one}")) }
+    cluster.members.each do |name, member|
+      FileUtils.cp(Dir["#{member.server.datadir}/galera-bin.*"], *FileUtils.mkdir("#{folder}/#{name}"))
+    end
     File.write("#{folder}/failure", example.exception.message)
     File.write("#{folder}/statements.sql", script)
     File.write("#{folder}/servers.log", cluster.errors)

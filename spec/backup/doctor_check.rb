@@ -3,7 +3,7 @@
 require 'json'
 require 'puppet'
 require_relative '../../lib/puppet_x/galera/background/job_tasks'
-require_relative '../support/galera_server'
+require_relative '../rig/rig'
 
 # A member's part of `puppet galera doctor`, with a real server. The other member is a network namespace.
 RSpec.describe 'the doctor on a member' do
@@ -24,10 +24,8 @@ RSpec.describe 'the doctor on a member' do
   end
 
   before(:all) do
-    @server = GaleraServer.new('wsrep_sst_auth = sst:planted-secret', %(init_connect = "SET @a = 'planted-secret'"),
-                               'wsrep_sst_method = mariabackup')
-    server = PuppetX::Galera::Server.new
-    PuppetX::Galera::Tuning::DurableWrites.new(server).apply(release: server.status.version, answers: true)
+    @server = Rig.server('wsrep_sst_auth = sst:planted-secret', %(init_connect = "SET @a = 'planted-secret'"),
+                         provider: ['gcache.size=32M'])
     shell(<<~SH)
       ip netns add peer; ip link add near type veth peer far netns peer
       ip address add 192.0.2.1/24 dev near; ip link set near up

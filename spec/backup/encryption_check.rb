@@ -18,12 +18,12 @@ RSpec.describe 'a backup of encrypted tables' do
   # Only the first backup has changes of the table in its redo log.
   before(:context) do
     write_keys(1 => 'a', 7 => 'b')
-    galera = GaleraServer.new(*settings)
+    galera = Rig.server(*settings)
     galera.sql('DROP DATABASE IF EXISTS sys; CREATE DATABASE shop; USE shop; CREATE TABLE t (id INT KEY) ' \
                'ENCRYPTED = YES ENCRYPTION_KEY_ID = 7; FLUSH TABLES t FOR EXPORT; UNLOCK TABLES; INSERT t VALUES (5)')
     @busy = backup::Run.new(config, quiet).call.fetch('id')
     galera.stop
-    galera = GaleraServer.new(*settings)
+    galera.bootstrap
     backup::Run.new(config, quiet).call
     galera.stop
   end

@@ -10,7 +10,7 @@ require 'puppet_x/galera/backup/logs/statements'
 require 'puppet_x/galera/backup/preparation'
 require 'puppet_x/galera/backup/run'
 require 'puppet_x/galera/backup/target'
-require_relative '../support/galera_server'
+require_relative '../rig/rig'
 
 RSpec.describe 'the binary logs of a real server', order: :defined do
   backup = PuppetX::Galera::Backup
@@ -25,7 +25,7 @@ RSpec.describe 'the binary logs of a real server', order: :defined do
     backup::Archiver.send(:remove_const, :ROUND_SECONDS)
     backup::Archiver.const_set(:ROUND_SECONDS, 1)
     @settings = backup::Logs::Settings.new([], '', [], 'db1').content.lines(chomp: true)
-    @galera = GaleraServer.new(*@settings, 'innodb_log_file_size = 8M', 'sync_binlog = 1')
+    @galera = Rig.server(*@settings, 'innodb_log_file_size = 8M', local_writes: true)
     @galera.sql("CREATE DATABASE shop; CREATE TABLE shop.orders (id INT PRIMARY KEY, note TEXT NOT NULL DEFAULT '')")
     @states = {}
   end
@@ -117,8 +117,7 @@ RSpec.describe 'the binary logs of a real server', order: :defined do
   it 'continues after a bootstrap with the same state UUID' do
     position = "#{@galera.sql("SHOW STATUS LIKE 'wsrep_cluster_state_uuid'").split.last}:#{seqno}"
     @galera.stop
-    galera = GaleraServer.new(*@settings, 'innodb_log_file_size = 8M', "wsrep_start_position = #{position}")
-    @galera.instance_variable_set(:@waiter, galera.instance_variable_get(:@waiter))
+    @galera.bootstrap("--wsrep_start_position=#{position}")
     archiving { @galera.sql('INSERT INTO shop.orders (id) VALUES (4)') }
     expect(restored('latest' => true)).to eq(@galera.sql(contents))
   end

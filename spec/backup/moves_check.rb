@@ -20,7 +20,7 @@ RSpec.describe 'a server whose option files have changed' do
     let(:pid) { File.read('/run/mysqld/mysqld.pid').to_i }
 
     before do
-      @running = GaleraServer.new(*ArchivedCluster::SETTINGS)
+      @running = Rig.server(*ArchivedCluster::SETTINGS)
       self.main_pid = pid
       File.write(file, "[mysqld]\nsocket = /run/mysqld/moved.sock\n")
     end

@@ -6,7 +6,7 @@ require 'puppet'
 require 'puppet_x/galera/backup/requested_run'
 require 'puppet_x/galera/backup/target'
 require 'puppet_x/galera/restore/staging'
-require_relative '../support/galera_server'
+require_relative '../rig/rig'
 require_relative '../support/unit_programs'
 
 RSpec.describe 'the accounts of backups and restores' do
@@ -17,8 +17,9 @@ RSpec.describe 'the accounts of backups and restores' do
     system(*%w[openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout /etc/mysql/test.key
                -out /etc/mysql/test.crt], err: File::NULL, exception: true)
     FileUtils.chown('mysql', nil, '/etc/mysql/test.key')
-    @galera = GaleraServer.new('ssl_key = /etc/mysql/test.key', 'ssl_cert = /etc/mysql/test.crt',
-                               'ssl_ca = /etc/mysql/test.crt', 'ignore_db_dirs = .snapshots', 'server_id = 5')
+    @galera = Rig.server('ssl_key = /etc/mysql/test.key', 'ssl_cert = /etc/mysql/test.crt',
+                         'ssl_ca = /etc/mysql/test.crt', 'ignore_db_dirs = .snapshots', 'server_id = 5',
+                         local_writes: true)
     @galera.sql('DROP USER mysql@localhost; CREATE DATABASE shop; CREATE TABLE shop.orders (id INT PRIMARY KEY)')
   end
 

@@ -107,7 +107,8 @@ RSpec.describe 'a replay of real binary logs' do
   it "gives a role to the account that has created it, also from another member's log" do
     cluster.sql('CREATE USER dba@localhost; GRANT ALL ON *.* TO dba@localhost')
     after_backup do
-      system('mariadb', '--socket=/run/mysqld/db2.sock', '--skip-ssl', '-udba', '-eCREATE ROLE clerk', exception: true)
+      socket = cluster.members['db2'].server.socket
+      system('mariadb', "--socket=#{socket}", '--skip-ssl', '-udba', '-eCREATE ROLE clerk', exception: true)
     end
     expect(restored('SELECT user, host, role FROM mysql.roles_mapping')).to eq(['dba localhost clerk'])
   end

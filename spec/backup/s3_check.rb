@@ -21,8 +21,8 @@ RSpec.describe "a repository in OpenStack Swift's S3" do
   end
 
   before do
-    @galera = GaleraServer.new(*ArchivedCluster::SETTINGS, 'innodb_log_file_size = 48M',
-                               backup::Logs::Settings.new([], '', [], 'db1').content)
+    @galera = Rig.server(*ArchivedCluster::SETTINGS, 'innodb_log_file_size = 48M',
+                         backup::Logs::Settings.new([], '', [], 'db1').content)
     Timeout.timeout(120) { sleep(0.1) until listening? }
   end
 

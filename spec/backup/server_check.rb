@@ -9,7 +9,7 @@ require 'puppet_x/galera/cli/backup_listing'
 require 'puppet_x/galera/backup/requested_run'
 require 'puppet_x/galera/restore/staging'
 require 'puppet_x/galera/backup/target'
-require_relative '../support/galera_server'
+require_relative '../rig/rig'
 
 RSpec.describe 'backups of a real server' do
   backup = PuppetX::Galera::Backup
@@ -18,7 +18,8 @@ RSpec.describe 'backups of a real server' do
   before(:context) do
     FileUtils.mkdir_p('/srv/elsewhere')
     FileUtils.chown('mysql', 'mysql', '/srv/elsewhere')
-    @galera = GaleraServer.new('log_bin = shop-bin', 'log_slave_updates', '[mariabackup]', 'databases-exclude = shop')
+    @galera = Rig.server('log_bin = shop-bin', 'log_slave_updates', '[mariabackup]', 'databases-exclude = shop',
+                         local_writes: true)
     @galera.sql(<<~'SQL')
       CREATE DATABASE shop; USE shop;
       CREATE TABLE orders (id INT PRIMARY KEY, note BLOB);
@@ -236,7 +237,7 @@ RSpec.describe 'backups of a real server' do
 
   it 'gives up a backup that keeps the member desynced' do
     stub_const('PuppetX::Galera::Backup::CopyMonitor::LOCKED_STALL_SECONDS', 2)
-    log = File.open(GaleraServer::LOG).tap(&:read)
+    log = File.open(@galera.path('server.log')).tap(&:read)
     freezer = Thread.new do
       sleep(0.001) until log.read.include?('desyncs itself')
       copier = Integer(`pgrep -x mariadb-backup`)

@@ -19,7 +19,7 @@ RSpec.describe 'the archive of a cluster that stops' do
     FileUtils.rm_rf([backup::Logs::Spool::DIRECTORY, '/var/lib/galera-member'])
     FileUtils.mkdir_p([backup::Config::DIRECTORY, '/var/lib/galera-member'])
     File.write(backup::Config.path('nightly'), JSON.generate(settings))
-    @galera = GaleraServer.new(*ArchivedCluster::SETTINGS, backup::Logs::Settings.new([], '', [], 'db1').content)
+    @galera = Rig.server(*ArchivedCluster::SETTINGS, backup::Logs::Settings.new([], '', [], 'db1').content)
     @galera.sql('DROP DATABASE IF EXISTS sys; CREATE OR REPLACE DATABASE shop; CREATE TABLE shop.t (id INT KEY)')
   end
 

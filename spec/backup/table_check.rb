@@ -15,19 +15,19 @@ RSpec.describe 'puppet galera restore_table' do
 
   before(:all) do
     @cluster = PrivateCluster.new
-    @directory = Dir.mktmpdir.tap { |path| FileUtils.chown('mysql', 'mysql', path) }
-    options = %W[--no-defaults --user=mysql --datadir=#{@directory} --innodb-log-file-size=16M]
-    system('mariadb-install-db', *options, out: File::NULL, exception: true)
-    socket = "--socket=#{@directory}/copy.sock"
-    @pid = spawn('mariadbd', *options, socket, *galera::Snapshot::PrivateServer.beside(@directory), err: File::NULL)
-    @copy = galera::Server.new(command: PrivateCluster::Options.new([*options, socket]))
+    @private = Rig::Member.new(4, [], release: Rig::ALONE)
+    @directory = @private.datadir
+    @private.settings = [*Rig::SMALL[:settings], "socket = #{@directory}/copy.sock"]
+    @private.grant
+    @private.launch(*galera::Snapshot::PrivateServer.beside(@directory))
+    @copy = @private.server
     @members = PrivateCluster::NAMES.map { |name| @cluster.server(name) }
-    Timeout.timeout(120) { sleep 0.2 until @copy.status.sql == 'ok' }
+    Rig::Waiting.await("the copy's server") { @copy.status.sql == 'ok' }
     FileUtils.mkdir_p(File.dirname(galera::Backup::PrivateCopy::RECORD))
   end
 
   after(:all) do
-    Process.kill('KILL', @pid) if @pid
+    @private&.remove
     @cluster&.stop
   end
 

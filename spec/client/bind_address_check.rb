@@ -5,11 +5,12 @@ $LOAD_PATH.unshift(File.expand_path('../../lib', __dir__))
 require 'puppet'
 require 'puppet_x/galera/mariadb/server'
 require 'puppet_x/galera/tuning/bind_address'
-require_relative '../support/galera_server'
+require_relative '../rig/rig'
 
 RSpec.describe PuppetX::Galera::Tuning::BindAddress do
   folder = '/etc/mysql/mariadb.conf.d'
   earlier, ours, later = %w[60-site 85-plan 90-site].map { |name| "#{folder}/#{name}.cnf" }
+  # The examples write the plan's line themselves, so their servers start without the module's file.
   line = 'bind-address             = 0.0.0.0'
 
   define_method(:address) { described_class.new(PuppetX::Galera::Server.new, ours) }
@@ -51,7 +52,7 @@ RSpec.describe PuppetX::Galera::Tuning::BindAddress do
   it 'keeps all addresses on a member that already listens on them, and names the line without effect' do
     write(earlier, 'bind-address = 192.0.2.1')
     write(ours, line)
-    @server = GaleraServer.new
+    @server = Rig.server(release: Rig::ALONE)
     expect([address.stays?(answers: true), address.overridden]).to eq([false, '192.0.2.1'])
     write(ours, line, 'bind-address = 192.0.2.1')
     expect(address.overridden).to be_nil
@@ -59,7 +60,7 @@ RSpec.describe PuppetX::Galera::Tuning::BindAddress do
 
   it "gives the site's address back to a member that has not restarted since its adoption" do
     write(earlier, 'bind-address = 192.0.2.1')
-    @server = GaleraServer.new
+    @server = Rig.server(release: Rig::ALONE)
     write(ours, line)
     expect(address.stays?(answers: true)).to be(true)
   end

@@ -4,10 +4,10 @@
 require 'puppet'
 require_relative '../../lib/puppet_x/galera/mariadb/server'
 require_relative '../../lib/puppet_x/galera/mariadb/sessions'
-require_relative '../support/galera_server'
+require_relative '../rig/rig'
 
 RSpec.describe "Root's client, with a real server" do
-  before(:all) { @server = GaleraServer.new }
+  before(:all) { @server = Rig.server }
   after(:all) { @server&.stop }
 
   let(:client) { PuppetX::Galera::Server.new.client }

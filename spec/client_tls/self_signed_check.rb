@@ -8,17 +8,14 @@ require 'puppet_x/galera/member/self_signed_certificate'
 RSpec.describe 'the self-signed certificate for clients' do
   attr_reader :cluster
 
-  pem = '/var/lib/galera-member/tls/self-signed.pem'
-  later = "#{TransferCluster::OPTIONS}/90-later.cnf"
+  tls = '/var/lib/galera-member/tls'
+  pem = "#{tls}/self-signed.pem"
+  later = "#{Rig::OPTIONS}/90-later.cnf"
   has_own = Open3.capture2('mariadbd', '--version').first.include?(' Ver 11.')
-
-  def create(number)
-    PuppetX::Galera::SelfSignedCertificate.new(cluster.path(number, '/var/lib/galera-member'), nil).create
-  end
 
   def needs_restart?(number)
     command = PuppetX::Galera::ServerCommand.new('mariadb')
-    allow(command).to receive(:main_pid).and_return(cluster.pid(number)) # there is no systemd
+    allow(command).to receive(:main_pid).and_return(cluster[number].pid) # there is no systemd
     PuppetX::Galera::SelfSignedCertificate.new('/var/lib/galera-member', command).needs_restart?
   end
 
@@ -27,15 +24,12 @@ RSpec.describe 'the self-signed certificate for clients' do
     command.run_beside(command.script('galera-unit'), 'certificate', *arguments).out.chomp
   end
 
-  before(:context) do
-    PuppetX::Galera::SelfSignedCertificate.new('/var/lib/galera-member', nil).create
-    @cluster = TransferCluster.new
-  end
+  before(:context) { @cluster = TransferCluster.new }
 
   after do
-    cluster.stop(2)
+    cluster[2].wipe
     cluster.joiner_settings = nil
-    FileUtils.rm_rf([TransferCluster::SITE, '/srv/db2', '/root/.my.cnf', later])
+    FileUtils.rm_rf([TransferCluster::SITE, '/root/.my.cnf', later])
   end
 
   it 'can be read only by the server' do
@@ -48,25 +42,25 @@ RSpec.describe 'the self-signed certificate for clients' do
 
   if has_own
     it "leaves the server its own, which clients verify by their account's password" do
-      expect(cluster.sql(1, 'SELECT @@have_ssl, @@ssl_cert')).to eq("YES\tNULL")
+      expect(cluster[1].sql('SELECT @@have_ssl, @@ssl_cert')).to eq("YES\tNULL")
     end
     next
   end
 
   it 'is offered, and not required' do
-    expect(cluster.sql(1, 'SELECT @@have_ssl, @@ssl_cert, @@require_secure_transport')).to eq("YES\t#{pem}\t0")
+    expect(cluster[1].sql('SELECT @@have_ssl, @@ssl_cert, @@require_secure_transport')).to eq("YES\t#{pem}\t0")
   end
 
   it 'is not recorded as a certificate that a replica needs' do
-    expect(cluster.server.execute(PuppetX::Galera::Backup::ClientSettings::QUERY))
+    expect(cluster.donor.server.execute(PuppetX::Galera::Backup::ClientSettings::QUERY))
       .to include('sql_mode').and(satisfy { |settings| !settings.include?('ssl_cert') })
   end
 
-  { '' => false, 'ssl' => false, 'skip-ssl-verify-server-cert' => false, 'ssl-ca = /srv/ca.pem' => true,
-    "ssl-cert = /srv/member.pem\nssl-key = /srv/member.pem" => true }.each do |lines, locked_out|
+  { '' => false, 'ssl' => false, 'skip-ssl-verify-server-cert' => false, "ssl-ca = #{tls}/ca.pem" => true,
+    "ssl-cert = #{tls}/member.pem\nssl-key = #{tls}/member.pem" => true }.each do |lines, locked_out|
     it "knows whether it locks out a root with #{lines.inspect} in its option file" do
       File.write('/root/.my.cnf', "[client]\n#{lines}\n")
-      server = cluster.server
+      server = cluster.donor.server
       expect(PuppetX::Galera::SelfSignedCertificate.locks_out?(server.client.admitted)).to be(locked_out)
       expect(server.status.sql).to eq('ok') unless locked_out
     end
@@ -74,21 +68,20 @@ RSpec.describe 'the self-signed certificate for clients' do
 
   %w[mariabackup rsync].each do |method|
     it "does not disturb a full transfer by #{method}" do
-      create(2)
       # Without these, the scripts take up a certificate from the server's options.
       File.write(later, "[sst]\nssl-mode =\nencrypt = 0\ntkey =\ntcert =\ntca =\n") if method == 'rsync'
       cluster.joiner_settings = ["wsrep_sst_method = #{method}"]
-      expect(cluster.join(2)).to be(true), -> { (cluster.log(1) + cluster.log(2)).lines.grep(/ERROR/).join }
-      expect(cluster.sql(2, 'SELECT @@ssl_cert')).to eq(pem)
+      expect(cluster.join(2)).to be(true), -> { (cluster[1].logs + cluster[2].logs).lines.grep(/ERROR/).join }
+      expect(cluster[2].sql('SELECT @@ssl_cert')).to eq(pem)
     end
   end
 
   it 'lets a server start without it if the file is cut short, and then asks for a restart' do
-    create(2)
-    File.truncate(cluster.path(2, pem), 3000)
-    expect(PuppetX::Galera::SelfSignedCertificate.new(cluster.path(2, '/var/lib/galera-member'), nil)).not_to exist
-    expect(cluster.join(2)).to be(true), -> { cluster.log(2) }
-    expect([cluster.sql(2, 'SELECT @@have_ssl'), needs_restart?(2)]).to eq(['DISABLED', true])
+    MODULE_UNDER_TEST.prepare(cluster[2])
+    File.truncate(cluster[2].path('member/tls/self-signed.pem'), 3000)
+    expect(PuppetX::Galera::SelfSignedCertificate.new(cluster[2].path('member'), nil)).not_to exist
+    expect(cluster.join(2)).to be(true), -> { cluster[2].logs }
+    expect([cluster[2].sql('SELECT @@have_ssl'), needs_restart?(2)]).to eq(['DISABLED', true])
     File.write(TransferCluster::SITE, "[mysqld]\nskip-ssl\n")
     expect(needs_restart?(2)).to be(false)
   end

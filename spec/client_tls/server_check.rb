@@ -4,7 +4,7 @@
 $LOAD_PATH.unshift(File.expand_path('../../lib', __dir__))
 require 'puppet'
 require 'puppet_x/galera/mariadb/server'
-require_relative '../support/galera_server'
+require_relative '../rig/rig'
 require_relative '../support/site_chain'
 
 RSpec.describe 'a renewal of client_tls on a real server' do
@@ -29,7 +29,7 @@ RSpec.describe 'a renewal of client_tls on a real server' do
 
   before(:context) do
     copy_unchecked('first mid')
-    @server = GaleraServer.new("ssl_cert = #{copy}", "ssl_key = #{copy}")
+    @server = Rig.server("ssl_cert = #{copy}", "ssl_key = #{copy}")
     @server.sql('CREATE USER app')
   end
 

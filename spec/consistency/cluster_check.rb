@@ -8,7 +8,7 @@ require_relative '../../lib/puppet_x/galera/comparison/comparison'
 require_relative '../../lib/puppet_x/galera/comparison/migration_check'
 require_relative '../../lib/puppet_x/galera/mariadb/server'
 require_relative '../../lib/puppet_x/galera/tuning/local_writes'
-require_relative '../reports/watched_cluster'
+require_relative '../rig/watched_cluster'
 require_relative 'rewrites'
 require_relative 'schema_changes'
 
@@ -18,8 +18,8 @@ RSpec.describe 'What keeps the members equal', order: :defined do
   has_wsrep_mode = !`mariadbd --version`.include?('Ver 10.5.')
 
   before(:all) do
-    @all = WatchedCluster.servers
-    WatchedCluster.form(*@all) { ['--loose-wsrep-mode='] }
+    @all = WatchedCluster.members(local_writes: true)
+    WatchedCluster.form(*@all)
   end
 
   after(:all) { @all&.each(&:remove) }
@@ -29,7 +29,7 @@ RSpec.describe 'What keeps the members equal', order: :defined do
   before { sql('DROP DATABASE shop; CREATE DATABASE shop; GRANT ALL ON shop.* TO app') }
 
   def sql(statements, on: all.first)
-    on.sql("USE shop; #{statements}", '--default-character-set=utf8mb4')
+    on.sql("USE shop; #{statements}")
   end
 
   def on_all(query)
@@ -71,15 +71,13 @@ RSpec.describe 'What keeps the members equal', order: :defined do
     [key.split('.').last].pack('H*').force_encoding(Encoding::UTF_8)
   end
 
-  define_method(:server) { |member| galera::Server.new(command: member) }
-
   # By the name of each table that differs afterwards, its facts, with numbers for the members
   define_method(:check_migration) do |writer = all.first, scope: 'marked'|
     job = { id: SecureRandom.hex, members: all.map(&:name) }
     order = { 'writer' => writer.name, 'scope' => scope, 'circumstances' => '', 'spared' => [] }
     records = all.map do |one|
       Thread.new do
-        comparison::MigrationCheck.new(comparison.new(server(one), proc {
+        comparison::MigrationCheck.new(comparison.new(one.server, proc {
         }, member: one.name, **job), one.path('disk/data'),
                                        directory: one.path('member/status'),
                                        marks: comparison::UnverifiedTables.new(one.path('cards'))).call(order)
@@ -231,10 +229,10 @@ RSpec.describe 'What keeps the members equal', order: :defined do
 
   it 'has equal checksums after DDL that fails on all members, also on one that was away' do
     sql('CREATE TABLE gone (id INT); CREATE TABLE t (id INT)')
-    all.last.stop('TERM')
+    all.last.stop
     statements = ['DROP TABLE gone, missing', 'ALTER TABLE t ADD id INT', 'CREATE DATABASE shop']
     expect(statements.map { |ddl| error_of(ddl) }).to eq([1051, 1060, 1007])
-    all.last.start('--loose-wsrep-mode=')
+    all.last.start
     expect(sides(definitions)).to eq([0, 0, 0])
     forget_differences
   end
@@ -374,7 +372,7 @@ RSpec.describe 'What keeps the members equal', order: :defined do
 
   it 'refuses the writes that do not replicate, and no others', if: has_wsrep_mode do
     state = galera::MemberState.new(all.first.path('member'))
-    local_writes = galera::Tuning::LocalWrites.new(server(all.first), state, answers: true)
+    local_writes = galera::Tuning::LocalWrites.new(all.first.server, state, answers: true)
     sql("SET GLOBAL wsrep_mode = 'BF_ABORT_MARIABACKUP'")
     local_writes.refuse
     refused = %w[MyISAM Aria MEMORY].map do |one|

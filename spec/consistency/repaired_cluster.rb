@@ -3,7 +3,7 @@
 require 'digest/sha2' # threads would race to load it
 require 'net/http'
 require 'puppet'
-require_relative '../reports/watched_cluster'
+require_relative '../rig/watched_cluster'
 require_relative '../support/staged_cluster'
 
 # Three real servers and watchers, the real orchestrator and the real comparisons, under tools/with-mariadb. The agents
@@ -11,30 +11,22 @@ require_relative '../support/staged_cluster'
 class RepairedCluster
   class Stuck < StandardError; end
 
-  ROOT = File.expand_path('../..', __dir__)
   PACE = 0.7
-
-  # +source+: the folder of the module's code, or nil for Galera alone. +policy+: gcs.vote_policy.
-  Variant = Struct.new(:source, :watcher, :policy)
-  CURRENT = Variant.new(ROOT, 'build/release/bin/galera-watch', 1)
 
   attr_reader :all, :transfers, :jobs, :votes, :recoveries
 
   # +name+: 'current', 'alone', or the folder of an unpacked release
-  def self.variant(name)
-    { 'current' => CURRENT, 'alone' => Variant.new(nil, CURRENT.watcher, 0) }
-      .fetch(name) { Variant.new(File.expand_path(name), "#{name}/files/bin/galera-watch", 0) }
+  def self.release(name)
+    { 'current' => Rig::CURRENT, 'alone' => Rig::ALONE }.fetch(name) { Rig::Release.new(name) }
   end
 
-  def initialize(variant)
-    @variant = variant
-    %w[comparison/comparison comparison/findings comparison/migration_check mariadb/server].each do |file|
-      require "#{variant.source || ROOT}/lib/puppet_x/galera/#{file}"
-    end
+  def initialize(name = 'current')
+    @release = RepairedCluster.release(name)
+    $LOAD_PATH.unshift("#{@release.folder}/lib") unless alone?
+    %w[comparison findings migration_check].each { |file| require "puppet_x/galera/comparison/#{file}" }
     @daemon = ReusableDaemon.new
-    @all = WatchedCluster.servers(watcher: variant.watcher)
-    WatchedCluster.form(*@all) { |one| options(one) }
-    @all.each(&:unwatch) unless variant.source
+    @all = WatchedCluster.members(binlogs: false, release: @release)
+    WatchedCluster.form(*@all)
   end
 
   # With an orchestrator that has forgotten all earlier cases, and with the schema `shop` as these statements make it
@@ -48,9 +40,9 @@ class RepairedCluster
     @replaced = []
     @without_jobs = @writer = nil
     @busy = {}
-    begin_watching if @variant.source
+    begin_watching unless alone?
     @agents = Thread.new { tend until @stopping }
-    await('writer') { writer && (overview.any? || !@variant.source) }
+    await('writer') { writer && (overview.any? || alone?) }
   end
 
   def remove
@@ -60,12 +52,12 @@ class RepairedCluster
   end
 
   def sql(text, on: writer || synced.first)
-    on.sql(text, '--default-character-set=utf8mb4')
+    on.sql(text)
   end
 
   # The member to which a load balancer sends the writes
   def writer
-    @writer if @writer&.pid
+    @writer if @writer&.alive?
   end
 
   def synced
@@ -122,13 +114,9 @@ class RepairedCluster
     end
   end
 
-  def await(what, seconds = 120)
-    deadline = Time.now + seconds
-    until yield
-      raise Stuck, "no #{what}: #{all.map { |one| state_of(one) }} #{overview['problems']}" if Time.now > deadline
-
-      sleep 0.1
-    end
+  def await(what, seconds = 120, &condition)
+    Rig::Waiting.within(seconds, &condition) or
+      raise Stuck, "no #{what}: #{all.map { |one| state_of(one) }} #{overview['problems']}"
   end
 
   def save_logs(folder)
@@ -141,10 +129,8 @@ class RepairedCluster
 
   private
 
-  def options(member)
-    provider = member.options.grep(/provider-options/).first
-    [*WatchedCluster::DEFAULTS, "#{provider};gcs.vote_policy=#{@variant.policy}", '--skip-log-bin',
-     "--wsrep-cluster-address=gcomm://#{all.map(&:address).join(',')}"]
+  def alone?
+    @release == Rig::ALONE
   end
 
   def stop_agents
@@ -162,7 +148,7 @@ class RepairedCluster
   end
 
   def begin_watching
-    bundle = PuppetX::Plan::Bundler.bundle('galera::cluster', 'galera' => @variant.source)
+    bundle = PuppetX::Plan::Bundler.bundle('galera::cluster', 'galera' => @release.folder)
     @members = FakeMembers.new(@daemon, FakeMembers::NAMES.to_h do |name|
       [name, { module_release: '0.9.0' }]
     end, [bundle])
@@ -185,17 +171,13 @@ class RepairedCluster
   end
 
   def state_of(member)
-    return unless member.pid
-    return member.report['seen'].values_at('cluster_status', 'local_state').join('/') if watched?(member)
+    return unless member.alive?
 
-    member.sql("SHOW STATUS WHERE Variable_name IN ('wsrep_cluster_status', 'wsrep_local_state_comment')")
-          .lines(chomp: true).sort.map { |line| line.split("\t").last }.join('/')
-  rescue RuntimeError
-    nil # it starts, or has ended
+    watched?(member) ? member.report['seen'].values_at('cluster_status', 'local_state').join('/') : member.state
   end
 
   def tend
-    @variant.source ? relay : follow_without_watchers
+    alone? ? follow_without_watchers : relay
     all.each { |one| restart_if_out(one) unless @busy[one]&.alive? }
     recover
     sleep PACE
@@ -221,9 +203,7 @@ class RepairedCluster
     return [] unless (all - @replaced) == [member]
 
     @recoveries += 1
-    state = member.path('disk/data/grastate.dat')
-    File.write(state, File.read(state).sub('safe_to_bootstrap: 0', 'safe_to_bootstrap: 1'))
-    ['--wsrep-new-cluster']
+    member.grant
   end
 
   def follow_without_watchers
@@ -283,13 +263,13 @@ class RepairedCluster
 
   # Release 0.9.0 has other arguments.
   def check_migration(member, job)
-    comparison = PuppetX::Galera::Comparison.new(PuppetX::Galera::Server.new(command: member), proc {},
+    comparison = PuppetX::Galera::Comparison.new(member.server, proc {},
                                                  id: job['id'], member: member.name, members: job['members'])
     order = JSON.parse(job['options'])
-    records = @variant == CURRENT ? { directory: member.path('member/status') } : { findings: findings(member) }
+    records = @release == Rig::CURRENT ? { directory: member.path('member/status') } : { findings: findings(member) }
     check = PuppetX::Galera::Comparison::MigrationCheck
             .new(comparison, member.path('disk/data'), marks: marks(member), **records)
-    check.call(*(@variant == CURRENT ? [order] : [member.name, order['writer']]))
+    check.call(*(@release == Rig::CURRENT ? [order] : [member.name, order['writer']]))
   end
 
   def marks(member)
@@ -307,14 +287,14 @@ class RepairedCluster
 
     @orders << [member, rebuild['id']]
     @busy[member] = Thread.new do
-      member.stop('TERM')
+      member.stop
       replace_data(member, "--wsrep-sst-donor=#{rebuild['from']},")
       @rebuilt[member] = rebuild['id']
     end
   end
 
   def restart_if_out(member)
-    has_ended = member.pid && File.read("/proc/#{member.pid}/stat").split[2] == 'Z'
+    has_ended = !member.alive?
     return unless has_ended || state_of(member) == 'Disconnected/Inconsistent'
 
     @votes += 1 unless has_ended
@@ -326,34 +306,27 @@ class RepairedCluster
 
   def replace_data(member, *more)
     @replaced |= [member]
-    FileUtils.rm_f(Dir.glob(member.path('disk/data/{grastate.dat,gvwstate.dat,galera.cache}')))
-    findings(member).clear(*([marks(member)] if @variant == CURRENT))
+    member.require_full_transfer
+    findings(member).clear(*([marks(member)] if @release == Rig::CURRENT))
     rejoin(member, *more)
   end
 
-  # As galera-unit does it after a crash. A start that fails is followed by one with a full transfer.
+  # A start that fails is followed by one with a full transfer.
   def rejoin(member, *more)
-    FileUtils.rm_f(member.path('disk/data/gvwstate.dat'))
-    more += recovered_position(member) if File.exist?(member.path('disk/data/grastate.dat'))
-    installed = File.ctime(member.path('disk/data/mysql/db.frm'))
-    member.launch(*options(member), *more)
+    installed = File.ctime(member.data('mysql/db.frm'))
+    member.launch(*more)
     outcome = nil
     await("end of the start of #{member.name}", 200) do
-      outcome = File.read("/proc/#{member.pid}/stat").split[2] == 'Z' ? 'ended' : state_of(member)
+      outcome = member.alive? ? state_of(member) : 'ended'
       ['ended', 'Primary/Synced', 'Disconnected/Inconsistent'].include?(outcome)
     end
     if outcome == 'Primary/Synced'
-      @transfers += 1 if File.ctime(member.path('disk/data/mysql/db.frm')) != installed
+      @transfers += 1 if File.ctime(member.data('mysql/db.frm')) != installed
       @replaced -= [member]
-      return member.enter('active', 'running')
+      return member.await_start
     end
     member.stop('KILL')
     await('Primary member') { primary? }
     replace_data(member)
-  end
-
-  def recovered_position(member)
-    output, = Open3.capture2e('mariadbd', '--no-defaults', *member.options, *options(member), '--wsrep-recover')
-    output.b.scan(/Recovered position: (\S+)/).flatten.map { |position| "--wsrep-start-position=#{position}" }
   end
 end

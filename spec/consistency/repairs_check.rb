@@ -4,7 +4,7 @@
 require_relative 'repaired_cluster'
 
 RSpec.describe 'The repairs of a cluster', order: :defined do
-  before(:all) { @cluster = RepairedCluster.new(RepairedCluster.variant(ENV.fetch('GALERA_RELEASE', 'current'))) }
+  before(:all) { @cluster = RepairedCluster.new(ENV.fetch('GALERA_RELEASE', 'current')) }
   after(:all) { @cluster&.remove }
 
   attr_reader :cluster
@@ -58,7 +58,7 @@ RSpec.describe 'The repairs of a cluster', order: :defined do
     cluster.crash(writer, 40)
     cluster.await('other writer') { cluster.writer == odd }
     sound.watch
-    cluster.await('return of the old writer') { writer.pid && cluster.synced.size == 3 }
+    cluster.await('return of the old writer') { writer.alive? && cluster.synced.size == 3 }
     await_equal("SELECT COUNT(*) FROM information_schema.COLUMNS WHERE TABLE_SCHEMA = 'shop'")
     expect(on_all('SELECT paid FROM t WHERE id = 1')).to eq(%w[100] * 3)
   end

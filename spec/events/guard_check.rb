@@ -5,23 +5,15 @@
 #
 #   tools/with-mariadb debian12 ruby -r rspec/core -e RSpec::Core::Runner.invoke -- spec/events/guard_check.rb
 
-require 'fileutils'
-require 'open3'
-require 'timeout'
-require_relative '../support/unit_programs'
+require_relative '../rig/rig'
 
 RSpec.describe 'guard-events' do
-  def run(*command, **options)
-    out, status = Open3.capture2e(*command, **options)
-    status.success? ? out.strip : raise("#{command.first}: #{out}")
-  end
-
   def sql(statements)
-    run('mariadb', '--batch', '--skip-column-names', '--default-character-set=utf8mb4', stdin_data: statements)
+    @server.sql(statements)
   end
 
   def guard(step)
-    run(UnitPrograms.path('guard-events'), step, @pid.to_s, chdir: '/var/lib/mysql')
+    @server.run('env', '--chdir=/var/lib/mysql', @server.script('guard-events'), step, @server.pid.to_s)
   end
 
   def transfer
@@ -33,15 +25,11 @@ RSpec.describe 'guard-events' do
     sql('SELECT DISTINCT status FROM mysql.event')
   end
 
+  # galera-unit gives a joiner this argument.
   before(:context) do
-    FileUtils.mkdir_p(%w[/run/mysqld /var/lib/galera-member])
-    FileUtils.chown('mysql', nil, '/run/mysqld')
-    run('mariadb-install-db', '--user=mysql') unless File.directory?('/var/lib/mysql/mysql')
-    @pid = spawn('mariadbd', '--user=mysql', '--event-scheduler=ON', '--loose-event-scheduler=OFF', err: File::NULL)
-    Timeout.timeout(120) { sleep 0.2 until File.socket?('/run/mysqld/mysqld.sock') }
+    @server = Rig.members(1, home: true, settings: ['event_scheduler = ON']).first
+    @server.bootstrap('--loose-event-scheduler=OFF')
   end
-
-  after(:context) { Process.wait(@pid) if Process.kill('KILL', @pid) }
 
   before do
     FileUtils.rm_f('/var/lib/galera-member/enabled-events')

@@ -1,12 +1,12 @@
 # frozen_string_literal: true
 
 require 'mysql2'
-require_relative 'waiting'
+require_relative '../rig/waiting'
 
 module Failover
   # Inserts rows on one server until it is stopped, and connects again after an error.
   class Client
-    include Waiting
+    include Rig::Waiting
 
     ORDINARY_GAP = 0.25 # as in bench/downtime
 

@@ -4,34 +4,36 @@ require_relative 'client'
 require_relative 'server'
 
 module Failover
-  # Machines on one bridge, under tools/with-mariadb. The first one is a server, and clients write there.
+  # Members on one bridge, under tools/with-mariadb. The first one is a server, and clients write there.
   class Cluster
-    include Waiting
+    include Rig::Waiting
 
     # +options+: of the Galera library, by the number of a machine. +far+: the number of one with long round trips
     Shape = Struct.new(:servers, :arbitrators, :options, :far)
     THREE = Shape.new(3, 0, {}).freeze
     FAR_SECONDS = 0.04 # each way
     RESTART_SECONDS = 5 # RestartSec of MariaDB's unit
-    LIBRARY = '/usr/local/lib/galera-durable-gcache.so'
+    SETTINGS = [*Rig::SMALL[:settings], 'max_allowed_packet = 1G', 'skip_name_resolve', 'core_file'].freeze
+    # One case sets gmcast.isolate on db3, which the plugin of recent releases does not allow.
+    OF_DB3 = 'loose_plugin_wsrep_provider = OFF'
     LOGS = 'build/test-failover'
     SCHEMA = ['CREATE DATABASE shop', 'CREATE TABLE shop.t (id BIGINT PRIMARY KEY, b LONGBLOB)'].freeze
 
     attr_reader :machines, :servers
 
     def self.prepare_host(watcher)
-      FileUtils.install(watcher, Machine::WATCHER, mode: 0o755)
-      FileUtils.install("build/release/bin/#{File.basename(LIBRARY)}", LIBRARY, mode: 0o644)
-      FileUtils.mkdir_p(%w[/var/lib/galera-member /run/galera-watch])
-      FileUtils.touch('/var/lib/galera-member/released')
-      Certificates.write(Machine::SSL, 'db')
-      FileUtils.chmod_R('a+rX', Machine::SSL)
+      @watcher = watcher
       File.write('/usr/bin/sync', "#!/bin/sh\n") # a donor's script would sync all disks of the host
       system('ip link add members up type bridge', exception: true)
     end
 
-    def self.form(shape = THREE)
-      cluster = new(shape)
+    # +watched+: with the module and its watchers, or Galera alone. +durable+: as with galera::durable_gcache
+    def self.form(shape = THREE, watched:, durable: false, settings: [])
+      cluster = new(shape, watched ? Rig::CURRENT : Rig::ALONE, settings)
+      cluster.machines.each do |one|
+        one.program = @watcher
+        one.environment = { 'GALERA_GCACHE_LIBRARY' => "#{Rig::LIBEXEC}/galera-durable-gcache.so" } if durable
+      end
       cluster.form
       yield cluster
     rescue StandardError
@@ -41,64 +43,43 @@ module Failover
       cluster&.remove
     end
 
-    def initialize(shape)
+    def initialize(shape, release, settings)
       kinds = ([Server] * shape.servers) + ([Arbitrator] * shape.arbitrators)
-      @machines = kinds.map.with_index(1) do |kind, number|
-        kind.new(number, Array(shape.options[number]), number == shape.far ? FAR_SECONDS : nil)
+      @machines = Rig.members(kinds.size, kind: kinds, release: release).each do |one|
+        one.settings = [*SETTINGS, *(OF_DB3 if one.number == 3), *settings]
+        one.provider = ['gcache.size=64M', *shape.options[one.number]]
+        one.plug_in(one.number == shape.far ? FAR_SECONDS : nil)
       end
-      @servers = machines.grep(Server)
+      @servers = machines.reject(&:arbitrator?)
       @acknowledged = []
     end
 
-    # The others begin with a copy of the first server's data.
+    # The others begin with a copy of the first server's data, which is quicker than their transfers.
     def form
-      first.install
-      bootstrap(first)
-      first.sql(*SCHEMA)
-      first.stop(:TERM)
-      servers.drop(1).each { |one| system('cp', '-a', first.data('.'), one.data(''), exception: true) }
-      bootstrap(first)
-      machines.drop(1).each.with_index(2) do |one, size|
-        one.start(address_for(one))
-        await("#{one.name} to join") { first.synced?(size) && one.synced?(size) }
-      end
+      Rig.form(first) { first.query(*SCHEMA) }
+      first.stop
+      servers.drop(1).each { |one| system('cp', '-a', first.data('.'), one.datadir, exception: true) }
+      first.bootstrap
+      machines.drop(1).each(&:start)
+      await('all members') { whole? }
+      watch
     end
 
     def first
       servers.first
     end
 
-    def bootstrap(server, *more)
-      state = server.data('grastate.dat')
-      File.write(state, File.read(state).sub('bootstrap: 0', 'bootstrap: 1')) if File.exist?(state)
-      FileUtils.rm_f(server.data('gvwstate.dat'))
-      server.start(address_for(server), '--wsrep-new-cluster', *more)
-      await("#{server.name} to start a cluster") { server.synced?(1) }
+    def watched?
+      first.release != Rig::ALONE
     end
 
-    # +durable+: as with galera::durable_gcache
-    def restart_with(*arguments, durable:)
-      wanted = servers.map do |one|
-        [durable ? { 'LD_PRELOAD' => LIBRARY, 'GALERA_DURABLE_GCACHE' => one.data('galera.cache') } : {}, arguments]
-      end
-      return if wanted == servers.map { |one| [one.environment, one.arguments] }
-
-      servers.reverse_each { |one| one.stop(:TERM) }
-      servers.zip(wanted) { |one, settings| one.environment, one.arguments = settings }
-      bootstrap(first)
-      force_quorum
-    end
-
-    def address_for(machine)
-      "gcomm://#{(machines - [machine]).map(&:address).join(',')}"
+    # Starts the watchers that a case has ended.
+    def watch
+      machines.reject(&:watcher).each(&:watch) if watched?
     end
 
     def client(server = first, **options)
       Client.new(server, @acknowledged, **options)
-    end
-
-    def watched=(wanted)
-      wanted ? machines.each(&:watch) : machines.each(&:unwatch)
     end
 
     # A watcher polls each second, and then finds the links of the view.
@@ -107,7 +88,7 @@ module Failover
     end
 
     def whole?
-      machines.all? { |one| one.synced?(machines.size) }
+      machines.all? { |one| one.serves_among?(machines.size) }
     end
 
     # Restarts what has ended, as systemd does. Returns whether all were Synced in time.
@@ -117,7 +98,7 @@ module Failover
         next whole? if ended.empty?
 
         sleep [since + RESTART_SECONDS - now, 0].max
-        together(ended) { |one| one.start(address_for(one)) }
+        together(ended, &:launch)
         since = now
         false
       end
@@ -157,11 +138,11 @@ module Failover
 
     def lost_rows
       wanted = @acknowledged.dup
-      servers.sum { |one| (wanted - one.sql('SET wsrep_sync_wait = 1', 'SELECT id FROM shop.t').flatten).size }
+      servers.sum { |one| (wanted - one.query('SET wsrep_sync_wait = 1', 'SELECT id FROM shop.t').flatten).size }
     end
 
     def delete_rows
-      first.sql('TRUNCATE shop.t')
+      first.query('TRUNCATE shop.t')
       @acknowledged.clear
     end
 
@@ -174,7 +155,6 @@ module Failover
 
     def remove
       machines.each(&:remove)
-      FileUtils.rm_rf('/srv/machines')
     end
   end
 end

@@ -6,7 +6,7 @@ require_relative 'cluster'
 module Failover
   # Measures what the syncs of the gcache cost. All members share the host's disk. The sides take turns.
   class CostTrial
-    include Waiting
+    include Rig::Waiting
 
     SECONDS = 8
     SIDES = { 'Galera alone' => [false, false], 'defaults' => [true, false], 'durable_gcache' => [true, true] }.freeze
@@ -16,8 +16,8 @@ module Failover
     end
 
     def call
-      rates = Cluster.form do |cluster|
-        Array.new(@rounds) { SIDES.transform_values { |watched, durable| measure(cluster, watched, durable) } }
+      rates = Array.new(@rounds) do
+        SIDES.transform_values { |watched, durable| Cluster.form(watched: watched, durable: durable) { measure(_1) } }
       end
       SIDES.each_key do |side|
         one, many = rates.map { |round| round[side] }.transpose.map { |all| Median.median(all) }
@@ -28,9 +28,7 @@ module Failover
 
     private
 
-    def measure(cluster, watched, durable)
-      cluster.restart_with(durable: durable)
-      cluster.watched = watched
+    def measure(cluster)
       cluster.let_watchers_settle
       [1, 16].map do |count|
         cluster.delete_rows
@@ -38,7 +36,7 @@ module Failover
         clients = Array.new(count) { cluster.client(pause: 0, bytes: 200) }
         sleep SECONDS
         clients.each(&:stop)
-        cluster.first.sql('SELECT COUNT(*) FROM shop.t').dig(0, 0) / (now - began)
+        cluster.first.query('SELECT COUNT(*) FROM shop.t').dig(0, 0) / (now - began)
       end
     end
   end

@@ -5,21 +5,20 @@ require_relative 'cluster'
 module Failover
   # One case of Faults under writes, until all members are Synced again.
   class FaultPlay
-    include Waiting
+    include Rig::Waiting
 
     # +stall+: seconds without writes at the fault. +later+: those until all are Synced.
     Result = Struct.new(:stall, :later, :lost_quorum, :whole, :acted, :lost_rows, :timers_restored, :errors)
 
     attr_reader :cluster
 
-    def initialize(cluster, watched:)
+    def initialize(cluster)
       @cluster = cluster
-      @watched = watched
       @result = Result.new
     end
 
     def call(fault)
-      cluster.watched = @watched
+      cluster.watch
       timers = cluster.servers.map(&:timers)
       acts = cluster.count_acts
       @client = cluster.client
@@ -58,7 +57,7 @@ module Failover
     def kill(machine, signal = :KILL)
       @killed = now
       (@victims ||= []) << machine
-      machine.signal(signal)
+      Process.kill(signal, machine.pid)
     end
 
     # At some moment of the second in which the watchers act
@@ -99,13 +98,13 @@ module Failover
       server.set('gmcast.isolate', 0)
     end
 
-    # The donor cannot connect to the joiner's rsync meanwhile, so that the watchers see a view with a joiner.
+    # The donor cannot connect to the joiner meanwhile, so that the watchers see a view with a joiner.
     def during_transfer_to(joiner, from:)
-      joiner.stop(:TERM)
-      File.delete(joiner.data('grastate.dat'))
+      joiner.stop
+      joiner.require_full_transfer
       cluster.filtered([[joiner, from]], 'tcp dport 4444 drop') do
         sleep Cluster::RESTART_SECONDS
-        joiner.start(cluster.address_for(joiner), "--wsrep-sst-donor=#{from.name},")
+        joiner.launch("--wsrep-sst-donor=#{from.name},")
         await('a donor') { from.status['local_state_comment'] == 'Donor/Desynced' }
         cluster.let_watchers_settle
         await_commit
@@ -116,22 +115,23 @@ module Failover
 
     # Galera alone would gather only after five seconds, so there the wait ends at the same moment without it.
     def await_gathering(server)
-      within(@watched ? 3 : 0.7, every: 0.02) { server.status['evs_state'] == 'GATHER' }
+      within(cluster.watched? ? 3 : 0.7, every: 0.02) { server.status['evs_state'] == 'GATHER' }
       true
     end
 
     def once_shortened(server)
-      return unless @watched
+      return unless cluster.watched?
 
       await('a short timeout', 3, every: 0.02) { server.timers['suspect_timeout'] < 1 }
       yield
     end
 
     def kill_sleeping_sessions(server)
-      ids = server.sql('SET wsrep_on = OFF', "SELECT id FROM information_schema.PROCESSLIST WHERE state = 'User sleep'")
+      ids = server.query('SET wsrep_on = OFF',
+                         "SELECT id FROM information_schema.PROCESSLIST WHERE state = 'User sleep'")
       raise 'no session restores the timers' if ids.empty?
 
-      server.sql(*ids.map { |(id)| "KILL #{id}" })
+      server.query(*ids.map { |(id)| "KILL #{id}" })
     end
   end
 end

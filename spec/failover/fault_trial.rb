@@ -4,7 +4,7 @@ require_relative 'fault_play'
 require_relative 'faults'
 
 module Failover
-  # Plays each case with watchers and with Galera alone, and prints a line for each round.
+  # Plays each case with the module and with Galera alone, and prints a line for each round.
   class FaultTrial
     FAST_SECONDS = 2.5
 
@@ -16,7 +16,11 @@ module Failover
 
     def call
       verdicts = @faults.group_by { |_, fault| fault.shape }.flat_map do |shape, faults|
-        Cluster.form(shape) { |cluster| (faults * @options[:rounds]).map { |name, fault| play(cluster, name, fault) } }
+        cases = faults * @options[:rounds]
+        controls = @options[:control] ? play_alone(shape, cases) : []
+        Cluster.form(shape, watched: true) do |cluster|
+          cases.zip(controls).map { |(name, fault), alone| play(cluster, name, fault, alone) }
+        end
       end
       puts "#{verdicts.count(true)} passed, #{verdicts.count(false)} failed"
       verdicts.all?
@@ -24,9 +28,12 @@ module Failover
 
     private
 
-    def play(cluster, name, fault)
-      alone = FaultPlay.new(cluster, watched: false).call(fault) if @options[:control]
-      result = FaultPlay.new(cluster, watched: true).call(fault)
+    def play_alone(shape, cases)
+      Cluster.form(shape, watched: false) { |cluster| cases.map { |_, fault| FaultPlay.new(cluster).call(fault) } }
+    end
+
+    def play(cluster, name, fault, alone)
+      result = FaultPlay.new(cluster).call(fault)
       problems = problems_of(fault.expects, result, alone)
       puts "#{problems.empty? ? 'passed' : "FAILED (#{problems.join(', ')})"} #{name}: #{describe(result)}" \
            "#{" | Galera alone: #{describe(alone)}" if alone}"

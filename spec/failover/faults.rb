@@ -27,7 +27,7 @@ module Failover
     fault('kill-idle', :fast) { without_clients { kill db(3) } }
     fault('kill-large', :fast) { with_gigabytes(db(3), 4) { kill db(3) } }
     fault('kill-core-dump', :fast) { with_gigabytes(db(3), 2) { kill db(3), :TRAP } }
-    fault('kill-desynced', :fast) { db(3).sql('SET GLOBAL wsrep_desync = ON') && kill(db(3)) }
+    fault('kill-desynced', :fast) { db(3).query('SET GLOBAL wsrep_desync = ON') && kill(db(3)) }
     fault('kill-donor', :safe) { during_transfer_to(db(3), from: db(2)) { kill db(2) } }
     fault('kill-joiner', :safe) { during_transfer_to(db(3), from: db(2)) { kill db(3) } }
     fault('stop', :untouched) { kill db(3), :TERM }
@@ -46,7 +46,7 @@ module Failover
     [0.5, 1, 2].each do |seconds|
       fault("survivor-freezes-#{seconds}", :safe) { kill_and_soon { db(2).frozen { sleep seconds } } }
       fault("survivor-machine-freezes-#{seconds}", :safe) do
-        kill_and_soon { db(2).frozen(*db(2).watcher_pid) { sleep seconds } }
+        kill_and_soon { db(2).frozen(*db(2).watcher) { sleep seconds } }
       end
     end
     fault('survivors-link-1', :safe) { kill_and_soon { cluster.filtered([[db(1), db(2)]]) { sleep 1 } } }

@@ -6,7 +6,7 @@ module Failover
   # Kills a server while it joins, which now and then costs the others their quorum with Galera alone, too.
   # The two sides take turns.
   class JoinerTrial
-    include Waiting
+    include Rig::Waiting
 
     TURN = 5
 
@@ -14,24 +14,19 @@ module Failover
       @kills = options[:rounds]
       @sides = options[:control] ? [true, false] : [true]
       @after_acts = []
+      @lost_rows = 0
     end
 
     def call
       results = @sides.to_h { |watched| [watched, []] }
-      lost_rows = Cluster.form do |cluster|
-        @cluster = cluster
-        delays.each_slice(TURN) do |turn|
-          @sides.reverse!.each { |watched| results[watched].concat(play(watched, turn)) }
-          puts results.map { |watched, outcomes| describe(watched, outcomes) }.join(' | ')
-        end
-        cluster.keep_logs('joiner')
-        cluster.force_quorum
-        cluster.lost_rows
+      delays.each_slice(TURN) do |turn|
+        @sides.reverse!.each { |watched| results[watched].concat(Cluster.form(watched: watched) { play(_1, turn) }) }
+        puts results.map { |watched, outcomes| describe(watched, outcomes) }.join(' | ')
       end
       puts "watchers have acted after #{@after_acts.size} kills; #{@after_acts.grep_v(:kept).size} cost the quorum"
       worse = worse?(results, %i[lost stuck]) || worse?(results, %i[stuck])
-      puts "#{worse || lost_rows.positive? ? 'FAILED' : 'passed'}; #{lost_rows} acknowledged rows are lost"
-      !worse && lost_rows.zero?
+      puts "#{worse || @lost_rows.positive? ? 'FAILED' : 'passed'}; #{@lost_rows} acknowledged rows are lost"
+      !worse && @lost_rows.zero?
     end
 
     private
@@ -53,25 +48,30 @@ module Failover
         "cost the quorum, #{outcomes.count(:stuck)} until it was forced"
     end
 
-    def play(watched, turn)
-      @cluster.watched = watched
-      @client = @cluster.client
-      turn.map do |delay|
-        acts = @cluster.count_acts
-        kill_joiner(delay).tap { |outcome| @after_acts << outcome if @cluster.count_acts > acts }
+    def play(cluster, turn)
+      @cluster = cluster
+      @client = cluster.client
+      outcomes = turn.map do |delay|
+        acts = cluster.count_acts
+        kill_joiner(delay).tap { |outcome| @after_acts << outcome if cluster.count_acts > acts }
       end
+      @client.stop
+      cluster.keep_logs('joiner')
+      cluster.force_quorum
+      @lost_rows += cluster.lost_rows
+      outcomes
     ensure
       @client&.stop
     end
 
     def kill_joiner(delay)
       *sound, joiner = @cluster.servers
-      joiner.stop(:TERM) && sleep(Cluster::RESTART_SECONDS) if joiner.alive?
+      joiner.stop && sleep(Cluster::RESTART_SECONDS) if joiner.alive?
       settled = nil
       losses, = @cluster.count_views(sound) do
         connect(joiner)
         sleep delay
-        joiner.stop
+        joiner.stop(:KILL)
         killed = now
         settled = within(30) { settled?(sound) }
         sleep [killed + Cluster::RESTART_SECONDS - now, 0].max
@@ -86,14 +86,14 @@ module Failover
     def connect(joiner)
       FileUtils.rm_f(joiner.data('gvwstate.dat'))
       seen = joiner.log.size
-      joiner.start(@cluster.address_for(joiner))
+      joiner.launch
       await('the joiner to connect', every: 0.01) do
         !joiner.alive? || File.binread(joiner.path('server.log'), nil, seen).include?('connection established')
       end
     end
 
     def settled?(sound)
-      @client.await_commit(1) && sound.all? { |one| one.synced?(2) && one.status['evs_state'] == 'OPERATIONAL' }
+      @client.await_commit(1) && sound.all? { |one| one.serves_among?(2) && one.status['evs_state'] == 'OPERATIONAL' }
     end
   end
 end

@@ -1,11 +1,11 @@
 # frozen_string_literal: true
 
-require_relative 'waiting'
+require_relative '../rig/waiting'
 
 module Failover
   # Two network devices whose frames reach each other after a delay. Not every kernel has netem.
   class LongWire
-    include Waiting
+    include Rig::Waiting
 
     ATTACH = 0x400454ca # TUNSETIFF
     PLAIN_TAP = 0x1002 # IFF_TAP and IFF_NO_PI

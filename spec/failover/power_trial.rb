@@ -5,19 +5,19 @@ require_relative 'cluster'
 module Failover
   # Cuts the power of all members under writes, and counts the full transfers until all are Synced again.
   class PowerTrial
-    include Waiting
+    include Rig::Waiting
 
     NO_UUID = '00000000-0000-0000-0000-000000000000'
     # +durable+: as with galera::durable_gcache. +apart+: the seconds between two members' cuts. +work+: a statement
     # that is repeated beside the inserts. +spares+: no member may need a full transfer.
-    Cut = Struct.new(:durable, :apart, :work, :spares, :arguments, keyword_init: true)
+    Cut = Struct.new(:durable, :apart, :work, :spares, :settings, keyword_init: true)
     LARGE = "REPLACE INTO shop.large SELECT seq, REPEAT('y', 1000) FROM shop.seq_1_to_%d"
     CUTS = {
       'defaults-staggered' => Cut.new(apart: 0.2, spares: true),
       'defaults-at-once' => Cut.new,
       'durable' => Cut.new(durable: true, spares: true),
-      'durable-binlog' => Cut.new(durable: true, spares: true, arguments: %w[--log-bin=binlog --sync-binlog=1
-                                                                             --log-slave-updates]),
+      'durable-binlog' => Cut.new(durable: true, spares: true,
+                                  settings: %w[log_bin=binlog sync_binlog=1 log_slave_updates]),
       'durable-large' => Cut.new(durable: true, spares: true, work: format(LARGE, 5000)),
       'durable-beyond-ring' => Cut.new(durable: true, work: format(LARGE, 70_000)),
       'durable-ddl' => Cut.new(durable: true, work: 'ALTER TABLE shop.large FORCE')
@@ -30,11 +30,7 @@ module Failover
     end
 
     def call
-      verdicts = Cluster.form do |cluster|
-        @cluster = cluster
-        cluster.first.sql('CREATE TABLE shop.large (id INT PRIMARY KEY, b BLOB)', format(LARGE, 5000))
-        @cuts.flat_map { |name, cut| play_case(name, cut) }
-      end
+      verdicts = @cuts.flat_map { |name, cut| play_case(name, cut) }
       puts "#{verdicts.count(true)} passed, #{verdicts.count(false)} failed"
       verdicts.all?
     end
@@ -47,16 +43,19 @@ module Failover
 
     def play_case(name, cut)
       (@options[:control] ? [false, true] : [true]).flat_map do |protected|
-        @cluster.restart_with(*cut.arguments, durable: cut.durable && protected)
         label = protected ? name : "#{name}, Galera alone"
-        results = Array.new(@options[:rounds]) { play(label, cut, protected) }
+        results = Cluster.form(watched: protected, durable: cut.durable && protected,
+                               settings: [*cut.settings]) do |one|
+          (@cluster = one).first.query('CREATE TABLE shop.large (id INT PRIMARY KEY, b BLOB)', format(LARGE, 5000))
+          Array.new(@options[:rounds]) { play(label, cut, protected) }
+        end
         puts "#{label}: #{results.sum(&:last)} full transfers in #{results.size} cuts"
         results.map(&:first)
       end
     end
 
     def play(label, cut, protected)
-      @cluster.watched = protected
+      @cluster.watch
       under_writes(cut.work) { cut_power(cut.apart) }
       before = full_transfers
       began = now
@@ -72,7 +71,7 @@ module Failover
 
     def problems_after(needless_transfer)
       lost_rows = @cluster.lost_rows # it waits until each member has applied everything
-      sums = servers.map { |one| one.sql('CHECKSUM TABLE shop.t, shop.large') }
+      sums = servers.map { |one| one.query('CHECKSUM TABLE shop.t, shop.large') }
       { 'rows are lost' => lost_rows.positive?, 'checksums differ' => sums.uniq.size > 1,
         'a full transfer' => needless_transfer }.select { |_, applies| applies }.keys
     end
@@ -94,7 +93,7 @@ module Failover
     def repeat(statement, durations)
       loop do
         began = now
-        @cluster.first.sql(statement)
+        @cluster.first.query(statement)
         durations << (now - began)
         sleep 0.1
       end
@@ -107,11 +106,11 @@ module Failover
     def cut_power(apart)
       (apart ? servers.shuffle.map { |one| [one] } : [servers]).each do |some|
         began = now
-        Process.kill(:STOP, *some.map(&:pid), *some.filter_map(&:watcher_pid))
+        Process.kill(:STOP, *some.map(&:pid), *some.filter_map(&:watcher))
         together(some, &:lose_power)
         sleep [began + apart - now, 0].max if apart
       end
-      servers.each { |one| one.unwatch(:KILL) || one.stop }
+      servers.each { |one| one.unwatch(:KILL) || one.stop(:KILL) }
     end
 
     # Returns how many commits each member lacked.
@@ -123,24 +122,25 @@ module Failover
       fake_grant(servers.max_by { |one| seqnos[one] }, interrupted, positions) if interrupted.any?
       servers.reject(&:alive?).each do |one|
         position = interrupted.include?(one) ? "#{NO_UUID}:-1" : positions[one]
-        one.start(@cluster.address_for(one), "--wsrep-start-position=#{position}")
+        one.launch("--wsrep_start_position=#{position}")
       end
       @cluster.revive(180) or raise 'the cluster does not become whole'
       seqnos.values.map { |one| seqnos.values.max - one }
     end
 
-    # Stands in for the unit and the plan after interrupted DDL: such a member loses its gcache and its view, and the
-    # one with the highest seqno starts the cluster.
+    # Stands in for the plan after interrupted DDL: the member with the highest seqno starts the cluster. With Galera
+    # alone, an operator also removes the views, as galera-unit does.
     def fake_grant(newest, interrupted, positions)
       puts "DDL was interrupted on #{interrupted.map(&:name).join(', ')}"
-      interrupted.each { |one| FileUtils.rm_f([one.data('galera.cache'), one.data('gvwstate.dat')]) }
+      stale = @cluster.watched? ? 'galera.cache' : '{galera.cache,gvwstate.dat}'
+      interrupted.each { |one| FileUtils.rm_f(Dir[one.data(stale)]) }
       state = newest.data('grastate.dat')
       File.write(state, File.read(state).sub(NO_UUID, positions[newest][/[^:]+/]))
-      @cluster.bootstrap(newest, "--wsrep-start-position=#{positions[newest]}")
+      newest.bootstrap("--wsrep_start_position=#{positions[newest]}")
     end
 
     def full_transfers
-      servers.sum { |one| one.log.scan(/Running: .wsrep_sst_rsync --role .donor.*/).grep_v(/--bypass/).size }
+      servers.sum { |one| one.log.scan(/Running: .wsrep_sst_\w+ --role .donor.*/).grep_v(/--bypass/).size }
     end
   end
 end

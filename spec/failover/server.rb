@@ -1,72 +1,79 @@
 # frozen_string_literal: true
 
 require 'mysql2'
-require_relative 'machine'
+require_relative '../rig/arbitrator'
+require_relative '../rig/watched_member'
+require_relative 'long_wire'
 
 module Failover
-  # A machine with a database server on an ext4 of its own, which can lose its power.
-  class Server < Machine
+  # A member in a network namespace of its own, whose disk can lose its power. It reaches no orchestrator.
+  class Server < Rig::WatchedMember
     SHUTDOWN = 0x8004587d # EXT4_IOC_SHUTDOWN
     WITHOUT_FLUSH = [2].pack('L')
 
-    attr_accessor :environment, :arguments
-
-    def initialize(*)
-      super
-      @environment = {}
-      @arguments = []
-      shell("cp --sparse=always /opt/rspec/blank.img #{path('image')} && mkdir #{path('disk')}")
-      mount
-      shell("install -d -o mysql -g mysql #{data('')}")
+    def address
+      "10.77.0.#{number}"
     end
 
-    def data(file)
-      path("disk/data/#{file}")
+    def inside
+      ['nsenter', "--net=/run/netns/#{link}", 'prlimit', '--core=unlimited', *super]
     end
 
-    def install
-      shell("mariadb-install-db --no-defaults --user=mysql --datadir=#{data('')} --innodb-log-file-size=16M " \
-            '--skip-test-db >/dev/null 2>&1')
+    # +delay+: the seconds that its packets take
+    def plug_in(delay)
+      @wire = delay && LongWire.new(link, 'eth0', seconds: delay)
+      shell("ip link add #{link} type veth peer name eth0") unless @wire
+      shell("ip netns add #{link} && ip link set eth0 netns #{link} && ip link set #{link} master members up")
+      run('sh', '-c', "ip link set lo up && ip link set eth0 up && ip address add #{address}/24 dev eth0")
     end
 
-    def start(cluster_address, *more)
-      more = start_position if more.empty?
-      launch(environment, *command, "--wsrep-cluster-address=#{cluster_address}", *more)
+    # Applies a verdict of nftables to what comes from these members.
+    def filter(others, verdict)
+      rules = others.map { |other| "add rule t c ip saddr #{other.address} #{verdict}" }
+      nft('add table t', 'add chain t c { type filter hook input priority 0; }', *rules)
+    end
+
+    def unfilter
+      nft('flush ruleset')
+    end
+
+    def frozen(*pids)
+      Process.kill(:STOP, pid, *pids)
+      yield
+    ensure
+      Process.kill(:CONT, pid, *pids)
     end
 
     # The state UUID and seqno that InnoDB has, while the server is stopped
     def position
-      recovery = [*inside, *command, '--wsrep-cluster-address=gcomm://', '--wsrep-recover']
-      output = IO.popen(recovery, err: %i[child out], &:read)
-      output[/Recovered position: ([-\h]+:-?\d+)/, 1] or raise "#{name} has no position: #{output[/.*ERROR.*/]}"
+      run('mariadbd', '--user=mysql', '--wsrep-recover')[/Recovered position: ([-\h]+:-?\d+)/, 1]
     end
 
     def connect(**options)
       Mysql2::Client.new(socket: socket, username: 'root', connect_timeout: 5, **options)
     end
 
-    def sql(*statements, **options)
+    # Returns the rows of the last statement. It starts no process, since the trials measure fractions of a second.
+    def query(*statements, **options)
       client = connect(**options)
       statements.map { |text| client.query(text, as: :array).to_a }.last
     ensure
       client&.close
     end
 
-    # Empty while it does not answer
     def status
-      rows = sql("SHOW GLOBAL STATUS LIKE 'wsrep_%'", read_timeout: 5)
-      rows.to_h.transform_keys { |key| key.delete_prefix('wsrep_') }
+      query("SHOW GLOBAL STATUS LIKE 'wsrep_%'", read_timeout: 5).to_h.transform_keys { _1.delete_prefix('wsrep_') }
     rescue Mysql2::Error
       {}
     end
 
-    def synced?(size)
-      status.values_at('local_state_comment', 'cluster_size', 'ready') == ['Synced', size.to_s, 'ON']
+    def serves_among?(size)
+      started? && status.values_at('cluster_size', 'ready') == [size.to_s, 'ON']
     end
 
     # In seconds, by the name of the option without "evs."
     def timers
-      variables = sql("SHOW GLOBAL VARIABLES LIKE 'wsrep_provider_%'").to_h
+      variables = query("SHOW GLOBAL VARIABLES LIKE 'wsrep_provider_%'").to_h
       %w[suspect_timeout inactive_timeout keepalive_period join_retrans_period].to_h do |timer|
         shown = variables["wsrep_provider_evs_#{timer}"]
         shown ||= variables['wsrep_provider_options'][/\b#{timer} = PT(.*?)S/, 1]
@@ -76,9 +83,9 @@ module Failover
 
     def set(option, value)
       variable = "wsrep_provider_#{option.tr('.', '_')}"
-      return sql("SET GLOBAL #{variable} = #{value}") if sql("SHOW VARIABLES LIKE '#{variable}'").any?
+      return query("SET GLOBAL #{variable} = #{value}") if query("SHOW VARIABLES LIKE '#{variable}'").any?
 
-      sql("SET GLOBAL wsrep_provider_options = '#{option}=#{value}'")
+      query("SET GLOBAL wsrep_provider_options = '#{option}=#{value}'")
     end
 
     # The disk keeps only what was synced.
@@ -87,48 +94,42 @@ module Failover
     end
 
     def remount
-      unmount
-      mount
+      Rig::Waiting.await("the disk of #{name}") { system('umount', path('disk'), err: File::NULL) }
+      shell("mount #{path('disk.img')} #{path('disk')}")
     end
 
     def remove
       super
-      unmount
+      @wire ? @wire.remove : shell("ip link delete #{link}")
+      shell("ip netns delete #{link}")
     end
 
     private
 
-    # With a zero state UUID a full transfer follows. If one was interrupted, InnoDB cannot open what it has left.
-    def start_position
-      state = data('grastate.dat')
-      return [] unless File.exist?(state) && File.read(state).match?(/^uuid: .*[1-9a-f]/)
-
-      ["--wsrep-start-position=#{position}"]
+    def link
+      "db#{number}"
     end
 
-    def socket
-      "/tmp/#{name}.sock"
+    def shares_network?
+      false
     end
 
-    def mount
-      shell("mount -o loop #{path('image')} #{path('disk')}")
+    def await_report(_server); end
+
+    def nft(*commands)
+      system('nsenter', "--net=/run/netns/#{link}", 'nft', commands.join('; '), exception: true)
     end
 
-    def unmount
-      await("the disk of #{name}") { system('umount', path('disk'), err: File::NULL) }
+    def shell(command)
+      system(command, exception: true)
     end
+  end
 
-    def command
-      %W[mariadbd --no-defaults --user=mysql --datadir=#{data('')} --socket=#{socket} --skip-name-resolve --core-file
-         --innodb-log-file-size=16M --max-allowed-packet=1G --binlog-format=ROW --innodb-autoinc-lock-mode=2
-         --wsrep-on=ON --wsrep-provider=/usr/lib/galera/libgalera_smm.so --wsrep-node-name=#{name}
-         --wsrep-node-address=#{address} --wsrep-provider-options=#{['gcache.size=64M', *provider_options].join(';')}] +
-        plugin_options + arguments
-    end
+  class Arbitrator < Server
+    include Rig::Arbitrator
 
-    # One case sets gmcast.isolate on db3, which the plugin of recent releases does not allow.
-    def plugin_options
-      name == 'db3' ? %w[--loose-plugin-wsrep-provider=OFF] : []
+    def serves_among?(_size)
+      alive?
     end
   end
 end

@@ -6,7 +6,7 @@ module Failover
   # Short freezes and faults of links under load, which Galera rides out. Both sides get the same ones, minute by
   # minute.
   class SoakTrial
-    include Waiting
+    include Rig::Waiting
 
     CLIENTS = 4
     LONGEST_FAULT = 3.0
@@ -18,26 +18,24 @@ module Failover
     end
 
     def call
-      Cluster.form do |cluster|
-        @cluster = cluster
-        @lost_rows = 0
-        views = Hash.new(0)
-        (1..@minutes).each do |minute|
-          @sides.each { |watched| views[watched] += play_minute(watched, Random.new(@seed + minute)) }
-          puts "minute #{minute}: #{views[true]} views with watchers, #{views[false]} with Galera alone"
+      @lost_rows = @acts = 0
+      views = Hash.new(0)
+      (1..@minutes).each do |minute|
+        @sides.each do |watched|
+          views[watched] += Cluster.form(watched: watched) { play_minute(_1, @seed + minute) }
         end
-        acts = cluster.count_acts
-        passed = views[true] <= views[false] && acts.zero? && @lost_rows.zero?
-        cluster.keep_logs('soak') unless passed
-        puts "#{passed ? 'passed' : 'FAILED'}; watchers have acted #{acts} times, and #{@lost_rows} rows are lost"
-        passed
+        puts "minute #{minute}: #{views[true]} views with watchers, #{views[false]} with Galera alone"
       end
+      passed = views[true] <= views[false] && @acts.zero? && @lost_rows.zero?
+      puts "#{passed ? 'passed' : 'FAILED'}; watchers have acted #{@acts} times, and #{@lost_rows} rows are lost"
+      passed
     end
 
     private
 
-    def play_minute(watched, random)
-      @cluster.watched = watched
+    def play_minute(cluster, seed)
+      @cluster = cluster
+      random = Random.new(seed)
       clients = Array.new(CLIENTS) { @cluster.client(pause: 0.005, bytes: 200) }
       _, views = @cluster.count_views do
         left = 60
@@ -45,8 +43,10 @@ module Failover
       end
       clients.each(&:stop)
       @cluster.force_quorum
-      @lost_rows += @cluster.lost_rows
-      @cluster.delete_rows
+      lost_rows = @cluster.lost_rows
+      @cluster.keep_logs("soak-#{seed}") if @cluster.watched? && (views + lost_rows + @cluster.count_acts).positive?
+      @lost_rows += lost_rows
+      @acts += @cluster.count_acts
       views
     end
 
@@ -57,7 +57,7 @@ module Failover
       one, other = @cluster.machines.sample(2, random: random)
       case random.rand(4)
       when 0 then one.frozen { sleep seconds }
-      when 1 then one.frozen(*one.watcher_pid) { sleep seconds }
+      when 1 then one.frozen(*one.watcher) { sleep seconds }
       when 2 then @cluster.filtered([[one, other]]) { sleep seconds }
       else @cluster.filtered(@cluster.links_of(one)) { sleep seconds }
       end

@@ -5,31 +5,28 @@ require 'puppet'
 require_relative '../../lib/puppet_x/galera/mariadb/installed_version'
 require_relative '../../lib/puppet_x/galera/mariadb/server'
 require_relative '../../lib/puppet_x/galera/tuning/durable_writes'
-require_relative '../support/power_cut_server'
+require_relative 'member_on_copied_disk'
 
 RSpec.describe PuppetX::Galera::Tuning::DurableWrites do
   release = PuppetX::Galera::InstalledVersion.ask('mariadbd')
-  datadir = PowerCutServer::DATADIR
+  datadir = MemberOnCopiedDisk::DATADIR
   write_through = 'loose_innodb_data_file_write_through'
 
-  let!(:server) { PowerCutServer.new }
+  # Without the module at first, since the examples apply the protection themselves
+  let!(:server) { Rig.members(1, kind: MemberOnCopiedDisk, home: true, release: Rig::ALONE).first.tap(&:grant) }
 
-  before do
-    allow(Puppet).to receive(:warning) { |text| raise text }
-    configure
-  end
-
+  before { allow(Puppet).to receive(:warning) { |text| raise text } }
   after { server.remove }
 
-  def configure(*settings, datadir: PowerCutServer::DATADIR)
-    lines = ['[mysqld]', "datadir = #{datadir}", "socket = #{PowerCutServer::SOCKET}", *settings, '']
-    File.write('/etc/mysql/mariadb.conf.d/80-galera.cnf', lines.join("\n"))
+  # For the next agent run
+  def configure(setting)
+    File.write(Rig::Member::OPTION_FILE, "#{setting}\n", mode: 'a')
   end
 
   # With this log, and without adaptive flushing, the pages of the import stay dirty until the example wants them.
   def start(*settings)
-    configure(*settings)
-    server.start('--innodb-log-file-size=256M', '--innodb-adaptive-flushing=0', *settings.map { |one| "--#{one}" })
+    server.settings = ['innodb_log_file_size = 256M', 'innodb_adaptive_flushing = 0', *settings]
+    server.bootstrap
   end
 
   def shell(script)
@@ -44,7 +41,7 @@ RSpec.describe PuppetX::Galera::Tuning::DurableWrites do
   define_method(:apply) { |answers: true| writes.apply(release: release, answers: answers) }
 
   def synchronous(*names)
-    names.select { |name| PuppetX::Galera::SyncAttribute.set?(File.expand_path(name, PowerCutServer::DATADIR)) }
+    names.select { |name| PuppetX::Galera::SyncAttribute.set?(File.expand_path(name, MemberOnCopiedDisk::DATADIR)) }
   end
 
   def create_table(schema = 'shop', clause = '')
@@ -56,14 +53,15 @@ RSpec.describe PuppetX::Galera::Tuning::DurableWrites do
     server.sql('USE shop; INSERT INTO t SELECT seq, REPEAT(MD5(seq), 31) FROM seq_1_to_90000')
     server.sql('SET GLOBAL innodb_max_dirty_pages_pct_lwm = 0.001')
     expect(Array.new(cuts) { server.at_next_checkpoint { server.lost_pages('shop/t.ibd').size } }).to all(eq(0))
-    server.kill
-    server.start(datadir: "#{PowerCutServer::COPY}/data")
-    expect(server.sql('SELECT COUNT(*) FROM shop.t; CHECK TABLE shop.t')).to eq("90000\nshop.t\tcheck\tstatus\tOK\n")
+    server.stop('KILL')
+    server.datadir = "#{MemberOnCopiedDisk::COPY}/data"
+    server.bootstrap
+    expect(server.sql('SELECT COUNT(*) FROM shop.t; CHECK TABLE shop.t')).to eq("90000\nshop.t\tcheck\tstatus\tOK")
   end
 
   it "loses no page of a new schema at a checkpoint, with a member's settings" do
-    start("#{write_through}=ON")
-    apply
+    server.release = Rig::CURRENT.tap(&:install)
+    start
     create_table
     expect_import_to_survive(cuts: 20)
   end
@@ -78,7 +76,7 @@ RSpec.describe PuppetX::Galera::Tuning::DurableWrites do
   end
 
   it 'covers data files outside the data directory, and spares the logs' do
-    outside = "#{PowerCutServer::DISK}/outside"
+    outside = "#{MemberOnCopiedDisk::DISK}/outside"
     FileUtils.mkdir(outside)
     FileUtils.chown('mysql', 'mysql', outside)
     FileUtils.mv(Dir["#{datadir}/{ibdata1,undo*}"], outside)
@@ -96,9 +94,9 @@ RSpec.describe PuppetX::Galera::Tuning::DurableWrites do
     start
     create_table
     apply
-    shell("mariadb-backup --backup --user=root --socket=#{PowerCutServer::SOCKET} --stream=mbstream " \
+    shell("mariadb-backup --backup --user=root --socket=#{server.socket} --stream=mbstream " \
           '--target-dir=/tmp > /tmp/stream')
-    server.kill
+    server.stop('KILL')
     files = File.expand_path('files')
     shell("cd #{datadir}; rm -r ./*; mkdir .sst; cd .sst; bash #{files}/mbstream-for-sst -x < /tmp/stream")
     expect(synchronous('.sst/ibdata1', '.sst/shop')).to eq([]) if File.exist?('/usr/bin/chattr')
@@ -112,9 +110,9 @@ RSpec.describe PuppetX::Galera::Tuning::DurableWrites do
   it 'covers what a restore has moved in' do
     start
     apply
-    system('install', '-D', '--owner=mysql', '/dev/null', "#{PowerCutServer::DISK}/shop/t.ibd", exception: true)
-    FileUtils.chown('mysql', 'mysql', "#{PowerCutServer::DISK}/shop")
-    FileUtils.mv("#{PowerCutServer::DISK}/shop", datadir)
+    system('install', '-D', '--owner=mysql', '/dev/null', "#{MemberOnCopiedDisk::DISK}/shop/t.ibd", exception: true)
+    FileUtils.chown('mysql', 'mysql', "#{MemberOnCopiedDisk::DISK}/shop")
+    FileUtils.mv("#{MemberOnCopiedDisk::DISK}/shop", datadir)
     expect { apply }.to change { synchronous('shop', 'shop/t.ibd') }.from([]).to(%w[shop shop/t.ibd])
   end
 
@@ -136,7 +134,7 @@ RSpec.describe PuppetX::Galera::Tuning::DurableWrites do
 
   it 'leaves a file system without the attribute to the doctor' do
     start
-    configure(datadir: PowerCutServer::PLACE)
+    configure("datadir = #{MemberOnCopiedDisk::PLACE}")
     apply
     expect(writes).to be_missing
   end
@@ -151,7 +149,7 @@ RSpec.describe PuppetX::Galera::Tuning::DurableWrites do
       apply
       server.sql('SET GLOBAL innodb_data_file_write_through = ON')
       apply
-      server.kill
+      server.stop('KILL')
       apply(answers: false)
       start("#{write_through}=ON")
       expect { apply }.to change { synchronous('.', 'ibdata1') }.from(%w[. ibdata1]).to([])

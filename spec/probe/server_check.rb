@@ -5,13 +5,13 @@ require 'puppet'
 require 'socket'
 require_relative '../../lib/puppet_x/galera/mariadb/client_probe'
 require_relative '../../lib/puppet_x/galera/mariadb/user_data'
-require_relative '../support/galera_server'
+require_relative '../rig/rig'
 
 RSpec.describe PuppetX::Galera::ClientProbe do
   files = '/var/lib/galera-watch'
 
   def self.with_server(*settings)
-    before(:all) { @server = GaleraServer.new('wsrep_node_address = 192.0.2.1', 'log_bin = bin', *settings) }
+    before(:all) { @server = Rig.server('wsrep_node_address = 192.0.2.1', 'log_bin = bin', *settings) }
     after(:all) { @server&.stop }
   end
 
@@ -25,7 +25,7 @@ RSpec.describe PuppetX::Galera::ClientProbe do
   end
 
   def traces
-    [File.readlines(GaleraServer::LOG).grep(/galera_probe|Aborted|denied/),
+    [@server.log.lines.grep(/galera_probe|Aborted|denied/),
      sql("SHOW GLOBAL STATUS WHERE Variable_name IN ('wsrep_last_committed', 'Aborted_connects', 'Aborted_clients'); " \
          'SELECT @@gtid_binlog_pos')]
   end

@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../reports/watched_cluster'
+require_relative '../rig/watched_cluster'
 require_relative '../support/module_haproxy'
 require_relative 'current_reads'
 
@@ -12,9 +12,8 @@ RSpec.describe 'The clients of two proxies' do
   before(:all) do
     File.write('/etc/hosts', "127.0.0.1 localhost\n#{first} proxy1\n#{second} proxy2\n")
     Puppet.initialize_settings
-    WatchedCluster.form(*(@servers = WatchedCluster.servers)) do
-      %w[--thread-handling=pool-of-threads --thread-pool-size=2] + WatchedCluster::DEFAULTS
-    end
+    @servers = WatchedCluster.members('thread_handling = pool-of-threads', 'thread_pool_size = 2')
+    WatchedCluster.form(*@servers)
   end
 
   after(:all) { @servers.each(&:remove) }

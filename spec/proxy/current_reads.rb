@@ -123,7 +123,7 @@ RSpec.shared_examples 'readers of current rows' do |far, near|
     @servers.each { |one| lock(one, 'SET wsrep_on = OFF; LOCK TABLES shop.dumped WRITE') }
     change = connect(writer.address) << "ALTER TABLE dumped ADD n INT; SELECT 1;\n"
     changes = "SET wsrep_sync_wait = 0; SELECT COUNT(*) FROM information_schema.PROCESSLIST WHERE INFO LIKE 'ALTER%'"
-    eventually { @servers.all? { |one| one.sql(changes) == "1\n" } }
+    eventually { @servers.all? { |one| one.sql(changes) == '1' } }
     expect(answer(connect(far), read)).to eq('0')
     eventually(10) { Array.new(3) { through_both_ports(far) }.flatten.all?('0') }
     @servers.map(&:address).combination(2) { |pair| sever(*pair) }
@@ -131,6 +131,6 @@ RSpec.shared_examples 'readers of current rows' do |far, near|
     eventually(10) { through_both_ports(far).none?('0') }
     nft('flush ruleset')
     eventually { Array.new(3) { through_both_ports(far) }.flatten.all?('0') }
-    expect([change.wait_readable(0), writer.sql(changes)]).to eq([nil, "1\n"])
+    expect([change.wait_readable(0), writer.sql(changes)]).to eq([nil, '1'])
   end
 end

@@ -66,7 +66,7 @@ module Provocations
 
   LOAD = {
     'peak' => lambda {
-      db3.stop('TERM')
+      db3.stop
       db3.start('--thread-handling=pool-of-threads', '--thread-pool-max-threads=8', '--thread-pool-size=2')
       clients = Array.new(30) { db3.session('DO SLEEP(5);' * 3, '--user=app', '--protocol=tcp', "-h#{db3.address}") }
       record('member_overloaded') { |now| now['codes'].include?('member_overloaded') && now['sql'] == 'silent' }
@@ -134,21 +134,21 @@ module Provocations
       with_file('disabled.lock') { record('agent_disabled') { |now| now['agent'] == 'disabled' } }
       db3.frozen { record('member_hangs') { |now| now['sql'] == 'silent' && now['agent'] == 'idle' } }
       db3.await { |now| now['client'] == 'served' }
-      db3.stop('TERM')
+      db3.stop
       record('member_stopped_by_hand') { |now| now['agent'] == 'idle' }
       3.times { db3.start.then { db3.stop('KILL') } }
       record('member_down')
       record('member_crashes') { |now| now['crashes'] == 3 }
       with_file('disabled.lock') { record('member_needs_agent') { |now| now['agent'] == 'disabled' } }
-      3.times { db3.launch('--wsrep-provider=/missing.so').then { db3.stop } }
+      3.times { db3.launch('--wsrep-provider=/missing.so').then { db3.await_end } }
       record('start_failing') { |now| now['failed_starts'] == 3 }
       db3.start
       db3.watch
       db3.await { |now| !now['crashes'] }
     },
     'transfers' => lambda {
-      db3.stop('TERM')
-      File.delete(db3.path('disk/data/grastate.dat'))
+      db3.stop
+      db3.require_full_transfer
       with('wsrep_desync', 'ON', [db1, db2]) do
         [false, true].each do |hangs|
           db3.launch
@@ -164,7 +164,7 @@ module Provocations
 
   STALLS = {
     'closed_port' => lambda {
-      db3.stop('TERM')
+      db3.stop
       close_port(4568)
       db3.check_before_start do
         record('start_awaits_port') { |now| now['closed-port'] }
@@ -237,7 +237,7 @@ module Provocations
       root.puts(restore).then { root.close }
     },
     'split' => lambda {
-      db3.stop('TERM')
+      db3.stop
       db3.start('--loose-plugin-wsrep-provider=OFF') # it makes wsrep_provider_options read-only
       db3.sql("SET GLOBAL wsrep_provider_options = 'gmcast.isolate=1'")
       db3.await { |now| now['cluster_status'] == 'non-Primary' }
@@ -251,7 +251,7 @@ module Provocations
   RARE = {
     'lost_exchange' => lambda {
       db1.sql('CREATE TABLE shop.large (id INT PRIMARY KEY, v LONGBLOB)')
-      all.each { |one| one.stop('TERM').then { one.start('--skip-log-bin') } } # the logs would fill their disk
+      all.each { |one| one.stop.then { one.start('--skip-log-bin') } } # the logs would fill their disk
       sessions = lose_state_exchange
       with_full_disk(db3) { record('exchange_lost', all) { |now| now['writes_stalled'] || now['full_disk'] } }
       db2.frozen { db1.await { |now| now['cluster_status'] == 'non-Primary' } } # the status advises that

@@ -7,16 +7,16 @@ require_relative '../../lib/puppet_x/galera/comparison/comparison'
 require_relative '../../lib/puppet_x/galera/comparison/findings'
 require_relative '../../lib/puppet_x/galera/mariadb/server'
 require_relative 'provocations'
-require_relative 'watched_cluster'
+require_relative '../rig/watched_cluster'
 
-# Runs Provocations on three WatchedServers, and writes the reports that they pick to a folder for MariaDB's series.
+# Runs Provocations on a WatchedCluster, and writes the reports that they pick to a folder for MariaDB's series.
 class Recorder
   attr_reader :db1, :db2, :db3
 
   def initialize(folder)
     @folder = File.join(folder, `mariadbd --version`[/Ver (\d+\.\d+)/, 1])
     FileUtils.mkdir_p(@folder)
-    @db1, @db2, @db3 = WatchedCluster.servers
+    @db1, @db2, @db3 = WatchedCluster.members(local_writes: true)
   end
 
   def call(names)
@@ -50,7 +50,7 @@ class Recorder
 
   def with(name, value, servers = db3)
     before = Array(servers).to_h do |one|
-      [one, one.sql("SELECT @@GLOBAL.#{name}; SET GLOBAL #{name} = #{value}").chomp]
+      [one, one.sql("SELECT @@GLOBAL.#{name}; SET GLOBAL #{name} = #{value}")]
     end
     yield
     before.each { |one, old| one.sql("SET GLOBAL #{name} = #{old.match?(/\A\d+\z/) ? old : "'#{old}'"}") }
@@ -115,7 +115,7 @@ class Recorder
         commit = "BEGIN; INSERT large VALUES (#{id}, REPEAT('x', 6e6)); DELETE FROM large WHERE id = #{id}; COMMIT;"
         one.session("USE shop; #{commit} SELECT 1; #{commit * 8} SELECT 2").tap(&:readline)
       end
-      db3.stop('TERM')
+      db3.stop
       return sessions unless sessions.all? { |one| one.wait_readable(40) }
 
       sessions.each(&:close)
@@ -143,8 +143,7 @@ class Recorder
     all.map do |one|
       Thread.new do
         findings = galera::Comparison::Findings.new(directory: one.path('member/status'))
-        galera::Comparison.new(galera::Server.new(command: one), proc {
-                                                                 }, id: id, member: one.name, members: all.map(&:name))
+        galera::Comparison.new(one.server, proc {}, id: id, member: one.name, members: all.map(&:name))
                           .call { |tally| findings.record(tally.findings_of(one.name), tally.pending) }
       end
     end.each(&:join)

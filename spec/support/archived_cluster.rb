@@ -8,7 +8,7 @@ require 'puppet_x/galera/backup/contents'
 require 'puppet_x/galera/backup/preparation'
 require 'puppet_x/galera/backup/run'
 require 'puppet_x/galera/backup/target'
-require_relative 'galera_server'
+require_relative '../rig/rig'
 
 # A real cluster of two members that archive their logs when the test says so. Only for tools/with-mariadb.
 class ArchivedCluster
@@ -16,12 +16,10 @@ class ArchivedCluster
   LOGS = BACKUP::Logs
   QUIET = ->(_) {}
   RESTORED = '/var/lib/restored'
-  PROVIDER = 'gcache.size=32M;repl.causal_read_timeout=PT10M'
-  SETTINGS = ['innodb_log_file_size = 8M', 'innodb_flush_method = nosync', 'debug_no_sync',
-              'innodb_autoinc_lock_mode = 2', "wsrep_provider_options = '#{PROVIDER}'"].freeze
-  SECOND = %W[--datadir=/var/lib/db2 --socket=/run/mysqld/db2.sock --pid-file=/run/mysqld/db2.pid --port=3307
-              --gtid-domain-id=22 --wsrep-cluster-address=gcomm://127.0.0.1:4567 --wsrep-node-address=127.0.0.1:4577
-              --wsrep-provider-options=#{PROVIDER};gmcast.listen_addr=tcp://127.0.0.1:4577].freeze
+  # Nothing is synced: these tests are about logs, and commit much.
+  SETTINGS = ['innodb_log_file_size = 8M', 'innodb_flush_method = nosync', 'debug_no_sync', 'sync_binlog = 0',
+              'loose_innodb_data_file_write_through = OFF'].freeze
+  PROVIDER = %w[gcache.size=32M repl.causal_read_timeout=PT10M].freeze
 
   # A server, and the parts of its archiver.
   class Member < LOGS::Source
@@ -59,14 +57,19 @@ class ArchivedCluster
 
   attr_reader :repository, :members
 
-  # Yields the first GaleraServer before the second member copies its data.
+  # Yields the first server before the second one copies its data. A replay must cope with any engine, so the members
+  # take local writes.
   def initialize(*settings)
     system('cp', '-a', '/var/lib/mysql', '/var/lib/pristine', exception: true)
     logging = LOGS::Settings.new([], '', [], 'db1')
-    @first = GaleraServer.new(*SETTINGS, logging.content, logging.dynamic_content, *settings)
-    @first.sql("DROP DATABASE IF EXISTS sys; #{BACKUP::Tables::CREATE} #{LOGS::Source::CREATE}")
-    yield @first if block_given?
-    @members = { 'db1' => Member.new('db1', PuppetX::Galera::Server.new), 'db2' => Member.new('db2', start_second) }
+    @servers = Rig.members(2, home: true, provider: PROVIDER, local_writes: true,
+                              settings: [*SETTINGS, logging.content, logging.dynamic_content, *settings])
+    @servers.last.settings += ['gtid_domain_id = 22']
+    Rig.form(*@servers) do |first|
+      first.sql("DROP DATABASE IF EXISTS sys; #{BACKUP::Tables::CREATE} #{LOGS::Source::CREATE}")
+      yield first if block_given?
+    end
+    @members = %w[db1 db2].zip(@servers).to_h { |name, one| [name, Member.new(name, one.server)] }
   end
 
   # An empty schema `shop`, and an empty repository
@@ -132,31 +135,13 @@ class ArchivedCluster
 
   # The ends of the servers' logs
   def errors
-    [GaleraServer::LOG, '/tmp/db2.log'].map { |log| File.binread(log).lines.last(300).join }.join("\n")
+    @servers.map { |one| one.log.lines.last(300).join }.join("\n")
   end
 
   # The next cluster begins with the package's data again.
   def stop
-    Process.kill('KILL', @second)
-    Process.wait(@second)
-    @first.stop('KILL')
-    FileUtils.rm_r(%w[/var/lib/mysql /var/lib/db2])
+    @servers.each(&:remove)
+    FileUtils.rm_r('/var/lib/mysql')
     File.rename('/var/lib/pristine', '/var/lib/mysql')
-  end
-
-  private
-
-  def start_second
-    FileUtils.mkdir_p('/var/lib/db2')
-    FileUtils.chown('mysql', 'mysql', '/var/lib/db2')
-    @second = spawn('mariadbd', '--user=mysql', *SECOND, %i[out err] => '/tmp/db2.log')
-    command = Struct.new(:options, :main_pid) do
-      define_method(:script) { |name| PuppetX::Galera::Server.new.command.script(name) }
-    end
-    server = PuppetX::Galera::Server.new(command: command.new(SECOND, @second))
-    Timeout.timeout(180) { sleep(0.3) until server.status.synced? }
-    server
-  rescue Timeout::Error
-    raise "db2 did not start:\n#{File.readlines('/tmp/db2.log').last(30).join}"
   end
 end

@@ -9,6 +9,8 @@ require 'puppet_x/galera/backup/unpacking'
 # One cell of spec/transfer/table_check.rb: a new cluster whose db1 is copied to db2, while a site does something.
 # With GALERA_STOCK, MariaDB's own programs make the copy.
 class CopyTrial
+  include Rig::Waiting
+
   Backup = PuppetX::Galera::Backup
   STOCK = ENV.key?('GALERA_STOCK')
   # The files at which a transfer is in its copy of the tables, in its last phase, and past that
@@ -37,7 +39,7 @@ class CopyTrial
     reset_machine(disk)
     @kind = kind
     @cluster = TransferCluster.new(*settings, older: older)
-    FileUtils.rm(Dir["#{TransferCluster::LIBEXEC}/sst/*"]) if STOCK
+    FileUtils.rm(Dir["#{Rig::LIBEXEC}/sst/*"]) if STOCK
     @jobs = []
     @actions = {}
     @seconds_a_byte = 0
@@ -61,7 +63,7 @@ class CopyTrial
   end
 
   def add_third_member
-    @cluster.join(3) or raise @cluster.log(3)
+    @cluster.join(3) or raise @cluster[3].logs
   end
 
   def start_joiner_without(settings)
@@ -69,7 +71,7 @@ class CopyTrial
   end
 
   def repeat(statements, on: 1, rest: 0)
-    SqlJob.new(@cluster.client(on), statements, rest).tap { |job| @jobs << job }
+    SqlJob.new(@cluster[on].client, statements, rest).tap { |job| @jobs << job }
   end
 
   # Returns when +statement+ runs. It may write to a table that Galera does not replicate.
@@ -100,7 +102,7 @@ class CopyTrial
   end
 
   def kill_joiner
-    Process.kill('KILL', @cluster.pid(2))
+    Process.kill('KILL', @cluster[2].pid)
   end
 
   def use_uutils(*programs)
@@ -110,10 +112,8 @@ class CopyTrial
     end
   end
 
-  def await(seconds = 60)
-    deadline = now + seconds
-    sleep(0.01) until (done = yield) || now > deadline
-    done
+  def await(seconds = 60, &condition)
+    within(seconds, every: 0.01, &condition)
   end
 
   # ---- the trial
@@ -131,25 +131,21 @@ class CopyTrial
   end
 
   def logs
-    [1, 2].flat_map { |one| @cluster.log(one).lines.grep(/error|fail|run-backup|pausing|resuming/i).last(15) }.join
+    [1, 2].flat_map { |one| @cluster[one].logs.lines.grep(/error|fail|run-backup|pausing|resuming/i).last(15) }.join
   end
 
   def close
     end_jobs(0)
     [@attempt, @action].compact.each(&:kill).each(&:join)
     @link&.close
-    [3, 2, 1].each { |number| @cluster.stop(number, 'KILL') }
+    @cluster.remove
     Dir['/usr/bin/*.gnu'].each { |path| File.rename(path, path.delete_suffix('.gnu')) }
   end
 
   private
 
-  def now
-    Process.clock_gettime(Process::CLOCK_MONOTONIC)
-  end
-
   def query(number, statements, seconds = 60)
-    Open3.capture2e('timeout', seconds.to_s, *@cluster.client(number), stdin_data: statements)
+    Open3.capture2e('timeout', seconds.to_s, *@cluster[number].client, stdin_data: statements)
   end
 
   # In memory, the disk does not add to the waits. But a commit is then too quick for a copy to catch it half done.
@@ -161,8 +157,8 @@ class CopyTrial
       rm -rf /var/srv
       mkdir /var/srv
       mount #{disk ? '--bind /var/srv' : '-t tmpfs -o mode=755 tmpfs'} /srv
-      cp -a /var/lib/mysql /srv/db1
-      mount --bind /srv/db1 /var/lib/mysql
+      cp -a /var/lib/mysql /srv/data
+      mount --bind /srv/data /var/lib/mysql
       rm -rf /var/lib/galera-member /run/galera-member /run/mysqld #{TransferCluster::SITE}
     SH
     system('sh', '-ec', script, exception: true)
@@ -184,16 +180,16 @@ class CopyTrial
       @actions[POINTS.fetch(name, :start)]&.call(@number)
       @seconds_a_byte
     end
-    @link.hold_script("#{TransferCluster::LIBEXEC}/run-backup") if @actions[:start]
+    @link.hold_script("#{Rig::LIBEXEC}/run-backup") if @actions[:start]
     File.write(TransferCluster::SITE, "[sst]\n#{@link.option}\n")
     { 1 => :copied, 2 => :second_attempt }.each do |number, success|
       @number = number
       joined = attempt { @cluster.join(2) }
       return joined == :hangs ? :hangs : success if joined
-      return :wrong_data if @cluster.log(2).match?(/SST received: [\h-]+:\d/) # and the server has ended over it
+      return :wrong_data if @cluster[2].logs.match?(/SST received: [\h-]+:\d/) # and the server has ended over it
 
-      @error = @cluster.log(1).scan(/run-backup: error: (.*)/).flatten.last ||
-               @cluster.log(1)[/FATAL ERROR: \S+ \S+ (.{1,60})/, 1] || @cluster.log(2)[/\[ERROR\] (.{1,60})/, 1]
+      @error = @cluster[1].logs.scan(/run-backup: error: (.*)/).flatten.last ||
+               @cluster[1].logs[/FATAL ERROR: \S+ \S+ (.{1,60})/, 1] || @cluster[2].logs[/\[ERROR\] (.{1,60})/, 1]
     end
     :failed
   end
@@ -228,8 +224,8 @@ class CopyTrial
   end
 
   def stock_backup
-    system({ 'MEMBER' => '1' }, 'mariadb-backup --no-defaults --backup --stream=xbstream --galera-info ' \
-                                '--target-dir=/tmp --user=root --socket=/run/mysqld/mysqld.sock',
+    system('mariadb-backup --no-defaults --backup --stream=xbstream --galera-info ' \
+           '--target-dir=/tmp --user=root --socket=/run/mysqld/mysqld.sock',
            out: '/srv/stock.xb', err: '/srv/stock.log')
   end
 

@@ -32,6 +32,7 @@ class LoopbackReplica
         rm -f /run/replica.failed
         trap '[ $? = 0 ] || touch /run/replica.failed' EXIT
         until mariadb-admin --no-defaults --skip-ssl --socket=#{SOCKET} ping >/dev/null 2>&1; do kill -0 $! && sleep 0.2 || exit 1; done ;;
+      show*mariadb) exec /usr/sbin/systemctl "$@" ;;
       *) exit 1 ;;
     esac
   SH

@@ -16,24 +16,25 @@ RSpec.describe "a full state transfer on a site's own machines" do
   end
 
   before do
-    File.write(TransferCluster::LOG, '')
+    File.truncate(cluster.donor.path('server.log'), 0)
     sql('CREATE OR REPLACE DATABASE shop; CREATE TABLE shop.t (id SERIAL PRIMARY KEY); INSERT INTO shop.t VALUES ()')
   end
 
   after do
-    cluster.stop(2)
-    FileUtils.rm_rf([TransferCluster::SITE, '/srv/db2'])
-    cluster.await { cluster.synced?(1) }
-    cluster.sql(1, 'SET GLOBAL max_connections = 151')
-    cluster.renew_account
+    cluster[2].stop
+    cluster[2].wipe
+    FileUtils.rm_f(TransferCluster::SITE)
+    cluster.await { cluster.donor.synced? }
+    sql('SET GLOBAL max_connections = 151')
+    MODULE_UNDER_TEST.admit_joiners(cluster.donor)
   end
 
   def sql(statements, on: 1)
-    cluster.sql(on, statements).tap { |output| expect(output).not_to include('ERROR') }
+    cluster[on].sql(statements)
   end
 
   def errors
-    [1, 2].flat_map { |one| cluster.log(one).lines.grep(/\berror|fail|denied|rm: |line \d/i).first(8) }.join
+    [1, 2].flat_map { |one| cluster[one].logs.lines.grep(/\berror|fail|denied|rm: |line \d/i).first(8) }.join
   end
 
   def expect_join
@@ -45,7 +46,7 @@ RSpec.describe "a full state transfer on a site's own machines" do
   end
 
   def findings
-    found = PuppetX::Galera::Doctor::MemberChecks.new(cluster.server, 'peers' => []).call
+    found = PuppetX::Galera::Doctor::MemberChecks.new(cluster.donor.server, 'peers' => []).call
     (found['findings'] + found['unchecked']).select { |one| one['check'].start_with?('transfer') }
                                             .map { |one| one['text'] }
   end
@@ -60,14 +61,14 @@ RSpec.describe "a full state transfer on a site's own machines" do
       File.write(TransferCluster::SITE, "#{text}\n")
       expect_join
       expect_same
-      expect(cluster.log(2)).to include('openssl-listen')
+      expect(cluster[2].logs).to include('openssl-listen')
     end
   end
 
   it "keeps the site's files, and removes a schema that the cluster has dropped", :quick do
     File.write(TransferCluster::SITE, "[sst]\ncpat = .*[.]ibd$\n[mariabackup]\ntables-exclude = shop.t\npassword = x\n")
     own = %w[keys.txt tables.enc server_audit.log.1 audit/today .snapshot/hourly.0/ibdata1]
-    files = [*own, 'gone/t.frm'].map { |name| cluster.path(2, "/var/lib/mysql/#{name}") }
+    files = [*own, 'gone/t.frm'].map { |name| cluster[2].data(name) }
     files.each { |file| FileUtils.mkdir_p(File.dirname(file)) && File.write(file, 'x') }
     expect_join
     expect(files.reject { |file| File.exist?(file) }).to eq([files.last])
@@ -78,7 +79,7 @@ RSpec.describe "a full state transfer on a site's own machines" do
     expect_join
     sql("CREATE TABLE shop.cold (id SERIAL PRIMARY KEY) DATA DIRECTORY = '/srv/cold'")
     expect_same('SELECT * FROM shop.cold')
-    cluster.stop(2)
+    cluster[2].stop
     sql('INSERT INTO shop.cold VALUES ()')
     expect_join
     sql('ALTER TABLE shop.cold FORCE')
@@ -89,10 +90,10 @@ RSpec.describe "a full state transfer on a site's own machines" do
     names = %w[innodb_data_home_dir innodb_log_group_home_dir innodb_undo_directory aria_log_dir_path]
     cluster.joiner_settings = names.map { |name| "#{name} = /srv/cold" }
     expect_join
-    File.write(cluster.path(2, '/srv/cold/notes'), 'x')
+    File.write(cluster[2].path('cold/notes'), 'x')
     expect_join
     expect_same
-    expect(Dir.children(cluster.path(2, '/srv/cold'))).to include('ibdata1', 'ib_logfile0', 'notes')
+    expect(Dir.children(cluster[2].path('cold'))).to include('ibdata1', 'ib_logfile0', 'notes')
   ensure
     cluster.joiner_settings = nil
   end
@@ -100,7 +101,7 @@ RSpec.describe "a full state transfer on a site's own machines" do
   it 'leaves out a folder of root, and copies more files than the soft limit allows' do
     Dir.mkdir('/var/lib/mysql/_private', 0o700)
     sql('CREATE TABLE shop.many (id INT PRIMARY KEY) PARTITION BY HASH (id) PARTITIONS 400')
-    launcher = "#{TransferCluster::LIBEXEC}/sst/wsrep_sst_mariabackup"
+    launcher = "#{Rig::LIBEXEC}/sst/wsrep_sst_mariabackup"
     File.write(launcher, %(#!/bin/sh\nulimit -Sn 300\nexec /usr/bin/wsrep_sst_mariabackup "$@"\n), perm: 0o755)
     expect_join
   ensure
@@ -121,11 +122,11 @@ RSpec.describe "a full state transfer on a site's own machines" do
     it "is found by the doctor, and has the donor's error, without a free connection" do
       expect(findings).to eq([])
       sql('SET GLOBAL max_connections = 10')
-      pool = Array.new(9) { IO.popen([*cluster.client(1), '--unbuffered'], 'r+') }
+      pool = Array.new(9) { IO.popen([*cluster.donor.client, '--unbuffered'], 'r+') }
       pool.each { |client| client.puts('SELECT 1;') || client.gets }
       expect(findings).to match([/of its 10 connections/])
       expect(cluster.join(2)).to be false
-      expect(cluster.failure(2)).to include('side' => 'donor', 'donor' => 'db1', 'cause' => 'connections')
+      expect(cluster.failure(2)).to include('side' => 'donor', 'donor' => cluster.donor.name, 'cause' => 'connections')
     ensure
       pool&.each(&:close)
     end
@@ -133,17 +134,17 @@ RSpec.describe "a full state transfer on a site's own machines" do
     it 'fails on DDL if the account may not pause the donor', :recent do
       sql('REVOKE SUPER ON *.* FROM galera_sst_0_1@localhost')
       expect(findings).to match([/lacks SUPER/])
-      job = SqlJob.new(cluster.client(1), 'ALTER TABLE t ADD c# TINYINT', 0.2)
+      job = SqlJob.new(cluster.donor.client, 'ALTER TABLE t ADD c# TINYINT', 0.2)
       expect(cluster.join(2)).to be false
       expect(cluster.failure(2)).to include('side' => 'donor', 'cause' => 'account')
-      TransferCluster::ACCOUNT.update(cluster.server)
+      PuppetX::Galera::SstAccount.new(Rig::Release::SST_ACCOUNT).update(cluster.donor.server)
       expect(findings).to eq([])
     ensure
       job&.close
     end
 
     it "has the joiner's error" do
-      FileUtils.mkdir_p(cluster.path(2, '/var/lib/mysql/_of_root/folder'))
+      FileUtils.mkdir_p(cluster[2].data('_of_root/folder'))
       sql('CREATE DATABASE _of_root')
       expect(cluster.join(2)).to be false
       expect(cluster.failure(2)).to include('side' => 'joiner', 'error' => /_of_root/), -> { errors }
@@ -164,7 +165,7 @@ RSpec.describe "a full state transfer on a site's own machines" do
     it 'is found by the doctor for too many files, who then does not advise mariabackup' do
       sql('SET GLOBAL wsrep_sst_method = rsync')
       expect(findings).to match([/uses rsync/])
-      cluster.server.command.run_beside('prlimit', "--pid=#{cluster.pid(1)}", '--nofile=1000')
+      cluster.donor.server.command.run_beside('prlimit', "--pid=#{cluster.donor.pid}", '--nofile=1000')
       FileUtils.touch(files = Array.new(1000) { |n| "/var/lib/mysql/shop/#{n}.ibd" })
       expect(findings).to match([/uses rsync.*mariabackup would fail.*may open 1000/])
       sql('SET GLOBAL wsrep_sst_method = mariabackup')

@@ -2,7 +2,7 @@
 
 require 'puppet'
 require_relative '../../../lib/puppet_x/galera/backup/declaration'
-require_relative '../../../spec/support/galera_server'
+require_relative '../../../spec/rig/rig'
 require_relative '../median'
 require_relative 'data'
 require_relative 'measurement'
@@ -22,7 +22,7 @@ module BackupBench
     end
 
     def call
-      server = GaleraServer.new('innodb_flush_log_at_trx_commit = 0', 'innodb_doublewrite = OFF')
+      server = Rig.server('innodb_flush_log_at_trx_commit = 0', 'innodb_doublewrite = OFF')
       backup(verify: false) # creates the repository
       @megabytes.each do |size|
         server.sql(Data.sql(size * (10**6)))

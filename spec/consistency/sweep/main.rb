@@ -111,7 +111,7 @@ module Sweep
     options = { seed: 1, with: 'current' }
     OptionParser.new { |parser| parser.on('--seed N', Integer).on('--with WHAT') }.parse!(arguments, into: options)
     cases = Case.draw(options[:seed]).select { |one| arguments.empty? || arguments.include?(one.kind) }
-    cluster = RepairedCluster.new(RepairedCluster.variant(options[:with]))
+    cluster = RepairedCluster.new(options[:with])
     results = cases.map do |one|
       began = Time.now
       one.play(cluster, options[:with] == 'alone' ? 6 : Case::QUIET_SECONDS).tap do |counts|

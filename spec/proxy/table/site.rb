@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-require_relative '../../reports/watched_cluster'
+require_relative '../../rig/watched_cluster'
 require_relative '../../support/module_haproxy'
 require_relative 'client'
 
@@ -15,10 +15,25 @@ module WriterTable
     SQL
     # A user's own option of Galera, which watchers must set back
     OWN_OPTIONS = 'gcs.fc_limit=17'
+    # Threads that are left from one cell would keep the pool of the next from filling.
+    POOL = ['thread_handling = pool-of-threads', 'thread_pool_size = 2', 'thread_pool_idle_timeout = 1'].freeze
     # Stands in for the orchestrator, from which a proxy learns the members.
     FakeOperator = Struct.new(:rows) do
       def overviews(*, **)
         [{ 'members' => rows }]
+      end
+    end
+
+    # The file system `disk` is in an image on `storage`, which stands for its device.
+    class Member < Rig::WatchedMember
+      private
+
+      def mount_disks
+        mount_disk('storage')
+        mount_disk('disk', 'storage/image')
+        mount_disk('logs')
+        FileUtils.mkdir(path('disk/tmp'))
+        FileUtils.chown('mysql', 'mysql', path('disk/tmp'))
       end
     end
 
@@ -31,8 +46,9 @@ module WriterTable
       @proxies = []
       File.write('/etc/hosts', "127.0.0.1 localhost\n#{NEAR} proxy1\n#{FAR} proxy2\n")
       Puppet.initialize_settings
-      (1..3).each { |number| put_image_on_storage("/srv/db#{number}.example.com") }
-      @servers = WatchedCluster.servers(**{ watcher: release && "#{release}/files/bin/galera-watch" }.compact)
+      @servers = WatchedCluster.members(*POOL, kind: Member, provider: [OWN_OPTIONS],
+                                               release: release ? Rig::Release.new(release) : Rig::CURRENT)
+      servers.each { |one| one.settings += ["tmpdir = #{one.path('disk/tmp')}"] }
     end
 
     def direct?
@@ -40,10 +56,7 @@ module WriterTable
     end
 
     def start
-      servers.each do |one|
-        system("#{mount_new_disk('logs')} && install -d -o mysql logs disk/tmp", chdir: one.path(''), exception: true)
-      end
-      WatchedCluster.form(*servers) { |one| server_options(one) }
+      WatchedCluster.form(*servers)
       servers.first.sql(SCHEMA)
       operator = FakeOperator.new(servers.map { |one| { 'certname' => one.name, 'address' => one.address } })
       PuppetX::Plan::Operator.define_singleton_method(:at) { |*, **| operator }
@@ -77,10 +90,10 @@ module WriterTable
     end
 
     def without(server)
-      server.stop('TERM')
+      server.stop
       yield
     ensure
-      server.start(*server_options(server))
+      server.start
     end
 
     def find_writer
@@ -132,32 +145,8 @@ module WriterTable
 
     private
 
-    # Threads that are left from one cell would keep the pool of the next from filling.
-    def server_options(server)
-      %W[--thread-handling=pool-of-threads --thread-pool-size=2 --thread-pool-idle-timeout=1
-         --tmpdir=#{server.path('disk/tmp')} #{server.options.last};#{OWN_OPTIONS}] + defaults
-    end
-
-    # A release gets those that it has.
-    def defaults
-      return WatchedCluster::DEFAULTS unless @release
-
-      plans = Dir["#{@release}/plans/**/*.plan"].map { |file| File.read(file) }.join
-      WatchedCluster::DEFAULTS.select { |option| plans.match?(/#{option[/wsrep\w+/]} *=/) }
-    end
-
     def nft(*commands)
       system('nft', commands.join('; '), exception: true)
-    end
-
-    def put_image_on_storage(folder)
-      FileUtils.mkdir_p("#{folder}/storage")
-      system("#{mount_new_disk('storage')} && touch storage/image && ln -s storage/image image",
-             chdir: folder, exception: true)
-    end
-
-    def mount_new_disk(folder)
-      "cp --sparse=always /opt/rspec/blank.img #{folder}.img && mount #{folder}.img #{folder}"
     end
 
     def name_behind(proxy)

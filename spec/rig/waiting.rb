@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-module Failover
+module Rig
   # The clock, and waits for a condition.
   module Waiting
     module_function
