@@ -85,7 +85,7 @@ module Failover
       @client.take_stall
       yield
       await_commit
-      server.await_end
+      server.stop(:KILL) # a core file inherits the attribute for synchronous writes, and would take minutes
       FileUtils.rm_f(Dir[server.data('core*')])
     ensure
       session&.close
