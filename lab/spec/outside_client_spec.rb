@@ -32,6 +32,22 @@ RSpec.describe Lab::OutsideClient do
     expect(complaints('hwsi', planned: true)).to match([/1 reads missed/, /interrupted 1 /])
   end
 
+  it 'judges each period by its own events, also if they share a log' do
+    server = instance_double(Lab::Machine, run: '')
+    setup = Struct.new(:servers, :clients).new([server], {})
+    allow(Lab::Status).to receive(:query)
+    allow(Lab::Network).to receive(:up)
+    allow(described_class).to receive(:run).and_yield
+    Tempfile.create do |log|
+      seconds = [0, 60].map do |from|
+        events = [{ health: 'healthy', at: from }, { wrote: 'db1', at: from + 1 }, { health: 'healthy', at: from + 2 }]
+        described_class.watch(setup, log.path) { log.syswrite(events.map { |one| "#{one.to_json}\n" }.join) }
+                       .falsely_healthy_seconds
+      end
+      expect(seconds).to eq([0, 0])
+    end
+  end
+
   it 'does not pass without evidence' do
     expect(complaints('eded')).to match([/never wrote/, /never saw/])
   end

@@ -27,18 +27,23 @@ module Lab
     SQL
 
     # The clients run until the block ends, on a host of their own. The block gets a lambda that returns what they have
-    # seen so far. Without +sessions+, no client keeps a session that would make each drain wait.
+    # seen so far. Without +sessions+, no client keeps a session that would make each drain wait. Earlier events in the
+    # log are left out: the time since then, in which no client ran, would count as one without writes.
     def self.watch(setup, log, sessions: true)
       setup.servers.each { |machine| Status.query(machine, 'KILL USER outside') } # an earlier outage may leave locks
       setup.servers.first.run('mariadb', '--execute', SETUP)
       Network.up('client')
-      seen = lambda do
-        new(File.foreach(log).grep(/\n/).map { |line| JSON.parse(line) }, pools: setup.clients.fetch(:pools, {}).keys)
-      end
+      start = File.size?(log).to_i
+      seen = -> { new(events(log, start), pools: setup.clients.fetch(:pools, {}).keys) }
       run(Settings::SERVER, log, overview: "#{ToldStatus::LOOPBACK}/plan/v1/overview") do
         run('client', log, **(sessions ? setup.clients : setup.clients.except(:sessions))) { yield seen }
       end
       seen.call
+    end
+
+    # A client may be writing the last line.
+    def self.events(log, start)
+      File.read(log, nil, start).lines.grep(/\n/).map { JSON.parse(it) }
     end
 
     # Overloads the servers at these addresses until the block ends.
