@@ -2,6 +2,7 @@
 
 require_relative 'spec_helper'
 require 'lab/scenario'
+require 'lab/scenario_runner'
 
 RSpec.describe Lab::Scenario do
   def run(code, *said)
@@ -10,9 +11,12 @@ RSpec.describe Lab::Scenario do
   end
 
   def result(members = [], &body)
+    outcome(described_class.new('trial', 'one of the specs', body), members)
+  end
+
+  def outcome(scenario, members = [])
     allow(Lab::Machine).to receive(:all_existing).and_return(members)
     Dir.mktmpdir do |dir|
-      scenario = described_class.new('trial', 'one of the specs', body)
       allow(scenario).to receive(:log_dir).and_return(File.join(dir, 'trial'))
       allow(scenario).to receive(:keep_journals)
       scenario.call
@@ -64,6 +68,38 @@ RSpec.describe Lab::Scenario do
     end
     expect([result(later) { nil }, result(later) { provokes_vote }, result(earlier) { nil }])
       .to match([/db2 has lost an inconsistency vote/, nil, nil])
+  end
+
+  describe 'a table' do
+    def table_result(argument, failing: nil, setup: proc { |seen| run_rows(seen) { seen << :reset } })
+      stub_const('Lab::Scenario::REGISTRY', {})
+      allow(Lab::Shell).to receive(:say)
+      seen = []
+      described_class.table('trial', 'one of the specs') do
+        setup { instance_exec(seen, &setup) }
+        %w[a b c d].each { |name| row(name, 'a row') { |log| expect (log << name).last != failing, 'it is wrong' } }
+      end
+      [outcome(Lab::ScenarioRunner.find(argument)), seen]
+    end
+
+    it 'runs all rows or the named ones, in its own order, with the block before each' do
+      expect(table_result('trial')).to eq([nil, %w[a b c d].flat_map { |name| [:reset, name] }])
+      expect(table_result('trial/c,a')).to eq([nil, [:reset, 'a', :reset, 'c']])
+    end
+
+    it 'ends at a failed row, and names those that are left' do
+      expect(table_result('trial', failing: 'b'))
+        .to match([/\Arow b: it is wrong\nrows that have not run: c,d\n/, [:reset, 'a', :reset, 'b']])
+    end
+
+    it 'fails if its setup does not run the rows' do
+      expect(table_result('trial', setup: proc {})).to match([/has not run the rows/, []])
+    end
+
+    it 'is not found with a row that it lacks' do
+      table_result('trial')
+      expect(%w[trial/a,x other/a].map { |argument| Lab::ScenarioRunner.find(argument) }).to eq([nil, nil])
+    end
   end
 
   it 'says so when it is the scenario that is wrong' do

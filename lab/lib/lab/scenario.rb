@@ -2,6 +2,7 @@
 
 require 'fileutils'
 require_relative 'checks/votes'
+require_relative 'scenario_table'
 
 module Lab
   # A named course of events on real machines, with what must come of it. Scenarios are defined in lab/lib/lab/scenarios
@@ -24,12 +25,18 @@ module Lab
     end
     self.platforms = {}
 
-    attr_reader :name, :summary
+    attr_reader :name, :summary, :rows
 
-    def self.define(name, summary, &body)
+    def self.define(name, summary, rows = [], &body)
       raise ArgumentError, "scenario #{name} is defined twice" if REGISTRY.key?(name)
 
-      REGISTRY[name] = new(name, summary, body)
+      REGISTRY[name] = new(name, summary, body, rows)
+    end
+
+    # See ScenarioTable.
+    def self.table(name, summary, &)
+      table = ScenarioTable.new(&)
+      define(name, summary, table.rows, &table.body)
     end
 
     # How often the mariadbd of any of these was started with --wsrep-new-cluster since its disk was new.
@@ -37,11 +44,17 @@ module Lab
       Shell.in_parallel(members) { |machine| machine.server_log.scan(BOOTSTRAP_LINE).size }.sum
     end
 
-    def initialize(name, summary, body)
+    def initialize(name, summary, body, rows = [])
       @name = name
       @summary = summary
       @body = body
+      @rows = rows
       @cluster = Cluster.new
+    end
+
+    # The same table with these rows alone
+    def only(row_names)
+      self.class.new("#{name}/#{row_names.join(',')}", summary, @body, rows.select { row_names.include?(it.name) })
     end
 
     # Returns nil when all went as it must, else what did not.
@@ -50,7 +63,9 @@ module Lab
       FileUtils.mkdir_p(log_dir)
       Machine.quick_puppet = true
       Environment.manual_runs = false
+      @rows_left = rows.dup
       without_votes { instance_exec(&@body) }
+      expect @rows_left.empty?, 'the setup has not run the rows'
       nil
     rescue Failed, Error => e
       self.class.spoilt = true
@@ -73,6 +88,21 @@ module Lab
     private
 
     attr_reader :cluster
+
+    # Runs each row with these arguments, and the block before each. A failed row leaves the cluster in an unknown
+    # state, so it ends the scenario.
+    def run_rows(*)
+      while (row = @rows_left.shift)
+        note "row #{row.name}: #{row.summary}"
+        from = Shell.now
+        yield if block_given?
+        instance_exec(*, &row.body)
+        note "row #{row.name} has passed in #{(Shell.now - from).round} s"
+      end
+    rescue Failed, Error => e
+      left = "\nrows that have not run: #{@rows_left.map(&:name).join(',')}" if @rows_left.any?
+      raise Failed, "row #{row.name}: #{e.message}#{left}"
+    end
 
     # A vote often causes another failure, so it is reported with that.
     def without_votes

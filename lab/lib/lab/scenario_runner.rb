@@ -6,10 +6,10 @@ module Lab
   # The command line of lab/scenarios.
   module ScenarioRunner
     USAGE = <<~TEXT
-      lab/scenarios [--list] [--platform [MEMBER=]PLATFORM]... [NAME...]: run named scenarios, or all, on the lab's real
+      lab/scenarios [--platform [MEMBER=]PLATFORM]... [NAME[/ROW,...]]...: run named scenarios, or all, on the lab's real
       machines. Makes the lab first if it is not up. --platform says what members are made as, as for `lab/lab up`, where
       the scenario is not about that itself. Exits 0 only if all passed; the last line says how many did.
-      --list shows what each scenario is about, and --files where it is written.
+      lab/scenarios --list | --rows | --files: list the scenarios, the rows of those that have some, or their files.
     TEXT
 
     module_function
@@ -18,9 +18,10 @@ module Lab
       return help if argv.intersect?(%w[-h --help help])
       return list(&:summary) if argv == ['--list']
       return list(&:file) if argv == ['--files']
+      return list_rows if argv == ['--rows']
 
       names = take_options(argv)
-      unknown = names - Scenario::REGISTRY.keys
+      unknown = names.reject { find(it) }
       return complain(unknown) unless unknown.empty?
 
       raise Error, 'must be run as root' unless Process.uid.zero?
@@ -41,6 +42,15 @@ module Lab
       parser.parse(argv)
     end
 
+    # By NAME or NAME/ROW,...; nil if the scenario or one of the rows does not exist.
+    def find(argument)
+      name, *rows = argument.split(%r{[/,]})
+      scenario = Scenario::REGISTRY[name]
+      return scenario if !scenario || rows.empty?
+
+      scenario.only(rows) if (rows - scenario.table_rows.map(&:name)).empty?
+    end
+
     def help
       puts USAGE
       0
@@ -51,15 +61,22 @@ module Lab
       0
     end
 
+    def list_rows
+      Scenario::REGISTRY.each do |name, scenario|
+        scenario.table_rows.each { |row| puts "#{"#{name}/#{row.name}".ljust(48)} #{row.summary}" }
+      end
+      0
+    end
+
     def complain(unknown)
-      warn "scenarios: there is no scenario #{unknown.join(', ')}; there are: #{Scenario::REGISTRY.keys.join(', ')}"
+      warn "scenarios: there is no scenario #{unknown.join(', ')}; see --list and --rows"
       2
     end
 
     def run(names)
       cluster = Cluster.new
       prepare(cluster)
-      lines = remember_spoilt_cluster(cluster.spoilt_file) { names.map { |name| judge(Scenario::REGISTRY[name]) } }
+      lines = remember_spoilt_cluster(cluster.spoilt_file) { names.map { |name| judge(find(name)) } }
       passed = lines.count { |line| line.start_with?('passed') }
       puts '', lines, "#{passed} passed, #{lines.length - passed} failed"
       passed == names.length ? 0 : 1
