@@ -96,7 +96,7 @@ RSpec.describe Lab::KilledRun do
 
   it 'complains of one that took longer, unless it is not about that' do
     run = killed('TERM', "run 10.0 11.5\n", report: report)
-    expect([run.complaints(1.0), run.complaints(nil)]).to eq([['it took 1.5 s to end'], []])
+    expect(run.complaints(1.0)).to eq(['it took 1.5 s to end'])
   end
 
   it 'complains where the last report on the server is an older one' do

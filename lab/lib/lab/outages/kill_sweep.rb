@@ -29,10 +29,8 @@ module Lab
     # What is to be done, moment by moment.
     attr_reader :plan
 
-    # `moments`: of each signal. `term_seconds`: what a run may take to end; nil where it is not about that, since the
-    # machine may have much else to do.
-    def initialize(moments:, signals: SIGNALS, seed: Random.new_seed % 1_000_000, term_seconds: TERM_SECONDS)
-      @term_seconds = term_seconds
+    # `moments`: of each signal.
+    def initialize(moments:, signals: SIGNALS, seed: Random.new_seed % 1_000_000)
       @random = Random.new(seed)
       @seed = seed
       @plan = Array(0...moments).product(signals).map.with_index do |(turn, signal), at|
@@ -172,7 +170,7 @@ module Lab
     # ---- what must hold afterwards
 
     def complaints(moment, killed, following, together, again)
-      [*killed.complaints(@term_seconds),
+      [*killed.complaints(TERM_SECONDS),
        *complaints_of_runs(following, together, again),
        *ClusterTable.new(@cluster).complaints,
        *(moment.work == :formation ? second_birth : other_cluster),
