@@ -55,7 +55,7 @@ module Lab
     def move_in_turn(machines, environment, workload)
       machines.each do |machine|
         use_environment(machine, environment)
-        expect_databases_untouched { expect_ok run_on([machine]) }
+        expect_restarts_of_upgrade { expect_ok run_on([machine]) }
         workload.wait_for_rows(ROWS)
       end
       expect_site_at_work

@@ -48,7 +48,7 @@ module Lab
       cluster.members.each { |machine| machine.write('/etc/mysql/conf.d/no-tls.cnf', "[mysqld]\nskip-ssl\n") }
     end
 
-    # The block upgrades the module, or adopts the cluster.
+    # The block adopts the cluster.
     def expect_restarts_to_offer_tls
       yield
       run_until_settled

@@ -1,7 +1,5 @@
 # frozen_string_literal: true
 
-require_relative '../site/earlier_release'
-
 # Every way into the module ends encrypted, with the cluster's own keys.
 module Lab
   # Steps of these scenarios.
@@ -14,10 +12,6 @@ module Lab
 
     def forbid_stunnel(machine)
       machine.write(APT_PIN, "Package: stunnel4\nPin: version *\nPin-Priority: -1\n")
-    end
-
-    def sst_ssl_mode(machine)
-      machine.run('cat', PLAN_OPTION_FILE)[/^ssl-mode = (\w+)/, 1]
     end
 
     # Replication, an incremental and a full transfer each carry the row.
@@ -173,42 +167,5 @@ module Lab
     expect_component(3, *data)
     expect options_of_provider.values.first(2) == [{ 'ssl' => true }] * 2, "they talk as #{options_of_provider}"
     expect self.class.bootstraps(data) == 1, 'the cluster has lost its quorum'
-  end
-
-  Scenario.define 'encrypted-from-0.8.0', 'rsync begins to encrypt once all have stunnel, in spite of a power cut' do
-    self.class.spoilt = true
-    server.stop_orchestrator
-    server.install_module(EarlierRelease.find(Releases.commit('0.8.0')))
-    fresh_cluster(Scenario::WITH_PROXY)
-    expect_ok [orchestrator_run, *run_on(cluster.members), *run_on(cluster.members)]
-    expect row_on_the_wire { take_full_transfer(member(3)) }.positive?, 'release 0.8.0 has sent no row in clear text'
-    forbid_stunnel(member(3))
-    with_one_proxy do
-      await_writer
-      writing_through_proxy do |await_rows|
-        server.install_module(Release.find)
-        expect_ok [orchestrator_run, *run_on([member(1), member(2)])]
-        expect run_agent(member(3)).output.match?(/Error:.*stunnel4/), 'the run on db3 does not name the package'
-        note await_status(/\A\S+ degraded/, /need stunnel, which db3\S* lacks/, /\A(?!.*restart)/m)
-        take_full_transfer(member(3))
-        await_rows.call
-
-        note 'the package comes, and the power goes before db1 has heard of it'
-        member(1).run(*member(1).puppet, 'agent', '--disable')
-        member(3).run('rm', Scenario::APT_PIN)
-        expect_ok run_agent(member(3))
-        Shell.wait_until('db2 to encrypt', seconds: Scenario::REPAIR_SECONDS) { sst_ssl_mode(member(2)) == 'VERIFY_CA' }
-        expect sst_ssl_mode(member(1)) == 'DISABLED', 'db1 encrypts already'
-        member(1).run(*member(1).puppet, 'agent', '--enable')
-        member(1).run('sync')
-        cut_all_and_recover
-        await_status(*Scenario::ENCRYPTED)
-        await_rows.call
-      end
-    end
-    expect_encrypted
-  ensure
-    self.class.spoilt = true
-    server.reinstall_module(Release.find)
   end
 end

@@ -86,33 +86,6 @@ module Lab
     expect_in_kept_copy(member(2), '1000')
   end
 
-  Scenario.define('votes-across-releases', 'members of the last release get the policy for votes in their turns') do
-    server.install_module(EarlierRelease.last)
-    fresh_cluster
-    self.class.spoilt = true
-    expect_ok run_together
-    expect_whole
-    policies = -> { asked_of_all('SELECT @@wsrep_provider_options').values.map { |all| all[/_policy = (\d)/, 1].to_i } }
-    expect policies.call == [0, 0, 0], "the last release has the policies #{policies.call}"
-
-    server.install_module(Release.find)
-    expect_ok [orchestrator_run, *run_on([member(1)])]
-    await_status(/\A\S+ healthy/)
-    expect policies.call == [1, 0, 0], "with db1 upgraded, the policies are #{policies.call}"
-    vote_out(member(3))
-    wait_until_restored
-    expect_in_kept_copy(member(3), '1000')
-
-    starts = server_starts
-    keep_ledger { expect_ok run_together }
-    Shell.wait_until('the policy on all members', seconds: Scenario::PLANNED_SECONDS) { policies.call == [1, 1, 1] }
-    expect_ok run_together
-    restarts = server_starts.zip(starts).map { |now, before| now - before }
-    expect restarts == [0, 1, 1], "the members have restarted #{restarts} times"
-  ensure
-    server.install_module(Release.find)
-  end
-
   Scenario.define('vote-tied', 'after a tied vote no start overwrites the loser, until an operator rebuilds it') do
     formed_cluster
     tie_a_vote

@@ -1,6 +1,5 @@
 # frozen_string_literal: true
 
-require_relative '../site/earlier_release'
 require_relative '../clients/pooled_clients'
 require_relative '../site/proxy_host'
 
@@ -111,18 +110,6 @@ module Lab
       expect Process.last_status.success?, "the migration has failed: #{output}"
       note output[/migrated \S+/]
     end
-
-    def upgrade_under_load(order)
-      decline_self_signed_certificate
-      server.install_module(Release.find)
-      order.each do |machines|
-        expect_databases_untouched { expect_ok run_on(machines) }
-        expect_unnoticed
-      end
-      planned('switchover', '--yes')
-      expect_no_faults
-      await_status(/\A\S+ healthy/, /reached by proxy1\S+ proxy2/)
-    end
   end
 
   Scenario.define 'switchover-under-load', 'pools behind two proxies: no stale read, no deadlock, no transaction cut' do
@@ -148,19 +135,5 @@ module Lab
         expect expect_no_faults.members.size == 2, 'the writer has not moved once'
       end
     end
-  end
-
-  # The reverse of the order in upgrade-by-the-manual
-  Scenario.define 'upgrade-proxies-first', 'proxies, members, then the orchestrator are upgraded: no client notices' do
-    server.stop_orchestrator
-    server.install_module(EarlierRelease.last)
-    fresh_cluster(ProxyHost::VALUES)
-    self.class.spoilt = true
-    with_proxies do
-      start_proxies
-      with_clients { upgrade_under_load([proxies.map(&:machine), cluster.members, [server.machine]]) }
-    end
-  ensure
-    server.install_module(Release.find)
   end
 end

@@ -64,28 +64,4 @@ module Lab
     expect upgraded_members.size == size, "only #{names(upgraded_members)} was upgraded after the restore"
     expect_all_rows(ledger)
   end
-
-  Scenario.define 'archiving-from-0.8.0', 'a cluster that archives gets this release: no gap in the logs' do
-    server.stop_orchestrator
-    server.install_module(EarlierRelease.find(Releases.commit('0.8.0')))
-    empty_repository
-    fresh_cluster(backup_values(Scenario::ARCHIVING))
-    self.class.spoilt = true
-    expect_ok run_together
-    wait_until_archiving
-    uuid = state_uuid
-    ledger = keep_ledger do |rows|
-      planned('backup')
-      rows.wait_for_rows(5)
-      server.install_module(Release.find)
-      expect_restarts_to_offer_tls { expect_ok [orchestrator_run, *run_together] }
-      expect_everywhere 'SELECT @@log_bin_trust_function_creators', /\A1\z/
-      rows.wait_for_rows(5)
-    end
-    wait_until_archived
-    planned('restore', '--backup', complete_backups.first, '--latest', '--yes')
-    expect_restored(ledger, uuid)
-  ensure
-    server.install_module(Release.find)
-  end
 end

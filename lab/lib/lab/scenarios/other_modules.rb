@@ -87,12 +87,15 @@ module Lab
       machine.write(MY_CNF, format(OLD_MY_CNF, addresses: addresses, own: machine.address))
     end
 
-    # By systemd's messages, since these servers log to a file.
+    # By systemd's messages, since a server may log to a file.
+    def service_starts
+      cluster.members.map { |machine| server_journal(machine).scan('Started mariadb.service').size }
+    end
+
     def expect_two_restarts_each
-      starts = -> { cluster.members.map { |machine| server_journal(machine).scan('Started mariadb.service').size } }
-      before = starts.call
+      before = service_starts
       yield
-      restarts = starts.call.zip(before).map { |now, earlier| now - earlier }
+      restarts = service_starts.zip(before).map { |now, earlier| now - earlier }
       expect restarts.all?(2), "the members have restarted #{restarts.join(', ')} times"
     end
 

@@ -24,8 +24,57 @@ module Lab
         }
       }
     PUPPET
+    # How often a member restarts when it leaves the last release, as docs/module-upgrades.md says
+    UPGRADE_RESTARTS = 1
 
     private
+
+    # The Puppet Server has the last release when the block begins, and this one afterwards.
+    def with_last_release
+      server.stop_orchestrator
+      server.install_module(EarlierRelease.last)
+      yield
+    ensure
+      self.class.spoilt = true
+      server.reinstall_module(Release.find)
+      declare
+    end
+
+    def watcher_versions
+      cluster.members.map { |machine| machine.run('/usr/local/sbin/galera-watch', '--version')[/[\d.]+/] }
+    end
+
+    # Each member that the block takes from the last release has the documented restarts, and the others have none.
+    def expect_restarts_of_upgrade
+      versions = watcher_versions
+      before = service_starts
+      yield
+      wanted = versions.zip(watcher_versions).map { |old, new| old == Releases.last && new != old ? UPGRADE_RESTARTS : 0 }
+      restarts = -> { service_starts.zip(before).map { |now, earlier| now - earlier } }
+      Shell.wait_until("the members to restart #{wanted} times", seconds: PLANNED_SECONDS, every: 1) do
+        restarts.call.sum >= wanted.sum && Status.whole?(cluster.members)
+      end
+      expect restarts.call == wanted, "the members have restarted #{restarts.call} times, not #{wanted}"
+    end
+
+    def expect_vote_policies(*wanted)
+      found = asked_of_all('SELECT @@wsrep_provider_options').values.map { it[/vote_policy = (\d)/, 1].to_i }
+      expect found == wanted, "the policies for votes are #{found}, not #{wanted}"
+    end
+
+    def upgrade_from_the_proxies
+      server.install_module(Release.find)
+      expect_databases_untouched { expect_ok run_on(proxies.map(&:machine)) }
+      expect_unnoticed
+      expect_restarts_of_upgrade { expect_ok run_on(cluster.members) }
+      await_end_of_work
+      expect_no_faults
+      expect_databases_untouched { expect_ok orchestrator_run }
+      expect_unnoticed
+      planned('switchover', '--yes')
+      expect_no_faults
+      await_status(/\A\S+ healthy/, /reached by proxy1\S+ proxy2/)
+    end
 
     # What the manifest decides: each member's role, and the settings of its server.
     def cluster_settings
@@ -88,30 +137,52 @@ ensure
   server.install_module(Lab::Release.find)
 end
 
-Lab::Scenario.define "manifest-of-#{Releases.last}",
-                     'galera::member as written for the last release: this one keeps the cluster and its settings' do
-  manual_runs
-  server.install_module(Lab::EarlierRelease.last)
-  fresh_cluster
-  self.class.runs_with = { 'site' => "written for #{Releases.last}" } # other scenarios must not reuse this cluster
-  declare_node(Lab::Scenario::MEMBER_WITH_HASHES)
-  expect_ok [orchestrator_run, *run_together]
-  expect_together
-  expect_everywhere 'SELECT @@max_connections, COUNT(*) FROM shop.products', /\A300\s+5\z/
-  expect_ok run_together # a member that started early learns the others' addresses
-  expect member_with_role(0).name == 'db2', 'db2 is not the leader'
-  before = cluster_settings
+Lab::Scenario.define 'upgrade-keeps-settings',
+                     'a manifest of the last release keeps its effect; a vote halfway; one restart for each member' do
+  with_last_release do
+    fresh_cluster
+    declare_node(Lab::Scenario::MEMBER_WITH_HASHES)
+    expect_ok [orchestrator_run, *run_together]
+    expect_together
+    expect_everywhere 'SELECT @@max_connections, COUNT(*) FROM shop.products', /\A300\s+5\z/
+    complete_address_lists
+    expect member_with_role(0).name == 'db2', 'db2 is not the leader'
+    before = cluster_settings
+    expect_vote_policies 0, 0, 0
 
-  server.install_module(Lab::Release.find)
-  keep_ledger do
-    expect_restarts_to_offer_tls { expect_ok [orchestrator_run, *run_together] }
+    server.install_module(Lab::Release.find)
+    expect_restarts_of_upgrade { expect_ok [orchestrator_run, *run_on([member(1)])] }
+    expect_vote_policies 1, 0, 0
+    vote_out(member(3))
+    wait_until_restored
+    expect_in_kept_copy(member(3), '1000')
+
+    keep_ledger { expect_restarts_of_upgrade { run_until_settled } }
+    expect_vote_policies 1, 1, 1
     expect_quiet_runs
+    after = cluster_settings
+    expect after == before, "the cluster has changed from #{before} to #{after}"
+    expect_told(command: true)
   end
-  after = cluster_settings
-  expect after == before, "the cluster has changed from #{before} to #{after}"
-  expect_told(command: true)
-ensure
-  server.install_module(Lab::Release.find)
-  declare
-  server.apply_own_catalog
+end
+
+# The reverse of the manual's order
+Lab::Scenario.define 'upgrade-proxies-first',
+                     'proxies, members, then the orchestrator: no client has a fault, and the archive no gap' do
+  with_last_release do
+    empty_repository
+    fresh_cluster(Lab::ProxyHost::VALUES.merge(backup_values(Lab::Scenario::ARCHIVING)))
+    ledger = with_proxies do
+      start_proxies
+      wait_until_archiving
+      keep_ledger do
+        planned('backup')
+        with_clients { upgrade_from_the_proxies }
+      end
+    end
+    uuid = state_uuid
+    wait_until_archived
+    planned('restore', '--backup', complete_backups.first, '--latest', '--yes')
+    expect_restored(ledger, uuid)
+  end
 end

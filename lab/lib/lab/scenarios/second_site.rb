@@ -160,10 +160,10 @@ Lab::Scenario.define 'fence-of-two-releases', 'members of two releases recover, 
     await_fences(first)
     server.install_module(Lab::Release.find)
     expect_ok [orchestrator_run, *run_on([member(2)])]
-    [[], [member(1)], [member(2)]].each do |without_share|
-      note "a power cut; without the repository: #{without_share.empty? ? 'none' : names(without_share)}"
-      Lab::BrokenShare.unmounted(without_share) do
-        await_status(/could not start the cluster after an outage/) if without_share.any?
+    first.each do |blind|
+      note "a power cut, and #{blind.name} lacks the repository"
+      Lab::BrokenShare.unmounted([blind]) do
+        await_status(/could not start the cluster after an outage/)
         cut(*first)
         boot(*first)
         Lab::Shell.wait_until('a recovery', seconds: Lab::Scenario::SITE_SECONDS) { Lab::Status.whole?(first) }

@@ -1,6 +1,5 @@
 # frozen_string_literal: true
 
-require_relative '../site/earlier_release'
 require_relative '../site/example_setup'
 require_relative '../clients/outside_client'
 
@@ -12,22 +11,19 @@ module Lab
 
     # Yields the site, and its machines in the order of an upgrade.
     def with_site_of_last_release
-      self.class.spoilt = true
       site = ExampleSetup.new(self.class.platforms)
-      form_with_last_release(site)
-      ProxyHost.provide(cluster) do |proxies|
-        expect_ok run_on(proxies.map(&:machine))
-        yield site, [server.machine, *cluster.members, *proxies.map(&:machine), site.replica]
+      with_last_release do
+        form_example_site(site)
+        ProxyHost.provide(cluster) do |proxies|
+          expect_ok run_on(proxies.map(&:machine))
+          yield site, [server.machine, *cluster.members, *proxies.map(&:machine), site.replica]
+        end
+      ensure
+        cluster.remove([site.replica].select(&:exist?))
       end
-    ensure
-      cluster.remove([site.replica].select(&:exist?))
-      server.reinstall_module(Release.find)
-      declare
     end
 
-    def form_with_last_release(site)
-      server.stop_orchestrator
-      server.install_module(EarlierRelease.last)
+    def form_example_site(site)
       cluster.choose_platforms(site.platforms)
       site.form(cluster) do
         site.declare(server.environment)
@@ -46,10 +42,6 @@ module Lab
     def expect_site_at_work
       note await_status(/\A\S+ healthy/, /following, lag \d+ s$/, /\A(?!.*a rolling \w+ by )/m)
       planned('backup')
-    end
-
-    def watcher_versions
-      cluster.members.map { |machine| machine.run('/usr/local/sbin/galera-watch', '--version')[/[\d.]+/] }
     end
 
     def expect_programs_of(version)
@@ -87,27 +79,10 @@ module Lab
     end
   end
 
-  Scenario.define 'upgrade-by-the-manual',
-                  'the production site leaves the last release as docs/how-to.md says, while clients write' do
+  Scenario.define 'upgrade-interrupted',
+                  'full transfers and a power cut halfway, then the upgrade as docs/how-to.md says, while clients write' do
     with_site_of_last_release do |site, machines|
       expect_programs_of(Releases.last)
-      copy_release(Release.find)
-      without_interruption(site) do |ledger|
-        expect_databases_untouched { follow(how_to, 'Upgrade this module', without: %w[standby]) }
-        ledger.wait_for_rows(Scenario::ROWS)
-        expect_programs_of(Release.find.version)
-        expect_site_at_work
-        changed = run_on(machines).reject { |run| run.code.zero? }
-        expect changed.empty?, "the manual's runs have left work for another one: #{AgentRun.table(changed).join('; ')}"
-      end
-    ensure
-      remove_module
-    end
-  end
-
-  Scenario.define 'upgrade-interrupted',
-                  'halfway through the upgrade of the production site: full transfers, and a power cut' do
-    with_site_of_last_release do |site, _machines|
       upgraded, _, left_behind = cluster.members
       cluster.members.each { DebianPackages.offer(it, 'nginx', %w[nginx curl socat needrestart]) }
       declare_web_on_members('# 1')
@@ -127,10 +102,14 @@ module Lab
         ledger.wait_for_rows(Scenario::ROWS)
       end
 
-      without_interruption(site) { follow(how_to, 'Upgrade this module', without: %w[standby]) }
+      without_interruption(site) do
+        expect_restarts_of_upgrade { follow(how_to, 'Upgrade this module', without: %w[standby]) }
+      end
       expect_programs_of(Release.find.version)
       accept_doubt_about_accounts(site.replica)
       expect_site_at_work
+      changed = run_on(machines).reject { |run| run.code.zero? }
+      expect changed.empty?, "the manual's runs have left work for another one: #{AgentRun.table(changed).join('; ')}"
       declare_web_on_members('# 2')
       expect_restarts('nginx', cluster.members.map(&:name)) { expect_ok run_on(cluster.members) }
     ensure

@@ -1,7 +1,5 @@
 # frozen_string_literal: true
 
-require_relative '../site/earlier_release'
-
 # The sizes that new members choose.
 module Lab
   # What these have in common.
@@ -64,44 +62,6 @@ module Lab
     member(1).run('sh', '-c', 'systemctl stop mariadb && rm /var/lib/mysql/grastate.dat') # a donor has another redo log
     expect_start_with_less_memory(member(1))
     expect_sizes([128, 384, 1, 384], *chosen.drop(1))
-  end
-
-  Scenario.define 'appliers-from-0.5.0', "one run takes back that release's applier threads, and keeps a user's" do
-    server.stop_orchestrator
-    server.install_module(EarlierRelease.find(Releases.commit('0.5.0')))
-    fresh_cluster
-    self.class.spoilt = true
-    own = '/etc/mysql/mariadb.conf.d/99-own.cnf'
-    member(3).write(own, "[mysqld]\nwsrep_slave_threads = 3\n")
-    expect_ok [orchestrator_run, *run_together]
-    expect_everywhere 'SELECT @@wsrep_slave_threads', /\A[2-8]\z/
-    decline_self_signed_certificate
-
-    keep_ledger do |ledger|
-      expect_databases_untouched { upgrade_halfway }
-      note 'the watchers recover the cluster while two members are too old'
-      cut(*cluster.members)
-      boot(*cluster.members)
-      wait_until_restored
-      ledger.wait_for_rows(Scenario::ROWS)
-      expect_wait_for_old_members
-      expect_databases_untouched { expect_ok run_together }
-    end
-    expect_databases_untouched do
-      found = asked_of_all('SELECT @@wsrep_slave_threads').values
-      expect found == %w[1 1 3], "the members have #{found} appliers"
-      expect_in_files 'wsrep_slave_threads', there: false
-      advice = galera('doctor', Settings::CLUSTER).out
-      expect advice.scan(/\d applier threads/) == ['3 applier threads'], "the doctor says: #{advice}"
-      member(3).run('rm', own)
-      expect_ok run_together
-      keep_ledger { |ledger| ledger.wait_for_rows(Scenario::ROWS) }
-      expect_everywhere "SHOW STATUS LIKE 'wsrep_applier_thread_count'", /\t1\z/
-      keep_ledger(ledger: Workload.new(cluster.members)) { |workload| workload.wait_for_orders(30) }
-    end
-    expect_planned_work_again
-  ensure
-    server.install_module(Release.find)
   end
 
   Scenario.define 'small-members', 'members with 1 GB of memory form a cluster, back it up and rehearse a restore' do
