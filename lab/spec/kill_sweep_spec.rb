@@ -94,7 +94,7 @@ RSpec.describe Lab::KilledRun do
     expect([run.seconds_to_end.round(1), run.report, run.complaints(1.0)]).to eq([0.4, 'failed', []])
   end
 
-  it 'complains of one that took longer, unless it is not about that' do
+  it 'complains of one that took longer' do
     run = killed('TERM', "run 10.0 11.5\n", report: report)
     expect(run.complaints(1.0)).to eq(['it took 1.5 s to end'])
   end

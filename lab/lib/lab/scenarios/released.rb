@@ -49,7 +49,8 @@ module Lab
       versions = watcher_versions
       before = service_starts
       yield
-      wanted = versions.zip(watcher_versions).map { |old, new| old == Releases.last && new != old ? UPGRADE_RESTARTS : 0 }
+      upgraded = versions.zip(watcher_versions).map { |old, new| old == Releases.last && new != old }
+      wanted = upgraded.map { it ? UPGRADE_RESTARTS : 0 }
       restarts = -> { service_starts.zip(before).map { |now, earlier| now - earlier } }
       Shell.wait_until("the members to restart #{wanted} times", seconds: PLANNED_SECONDS, every: 1) do
         restarts.call.sum >= wanted.sum && Status.whole?(cluster.members)

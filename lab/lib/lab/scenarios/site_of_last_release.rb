@@ -80,7 +80,7 @@ module Lab
   end
 
   Scenario.define 'upgrade-interrupted',
-                  'full transfers and a power cut halfway, then the upgrade as docs/how-to.md says, while clients write' do
+                  'full transfers and a power cut halfway, then the upgrade of docs/how-to.md, while clients write' do
     with_site_of_last_release do |site, machines|
       expect_programs_of(Releases.last)
       upgraded, _, left_behind = cluster.members
