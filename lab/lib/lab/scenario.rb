@@ -25,7 +25,7 @@ module Lab
     end
     self.platforms = {}
 
-    attr_reader :name, :summary, :rows
+    attr_reader :name, :summary, :table_rows
 
     def self.define(name, summary, rows = [], &body)
       raise ArgumentError, "scenario #{name} is defined twice" if REGISTRY.key?(name)
@@ -48,13 +48,14 @@ module Lab
       @name = name
       @summary = summary
       @body = body
-      @rows = rows
+      @table_rows = rows
       @cluster = Cluster.new
     end
 
     # The same table with these rows alone
     def only(row_names)
-      self.class.new("#{name}/#{row_names.join(',')}", summary, @body, rows.select { row_names.include?(it.name) })
+      rows = table_rows.select { row_names.include?(it.name) }
+      self.class.new("#{name}/#{row_names.join(',')}", summary, @body, rows)
     end
 
     # Returns nil when all went as it must, else what did not.
@@ -63,7 +64,7 @@ module Lab
       FileUtils.mkdir_p(log_dir)
       Machine.quick_puppet = true
       Environment.manual_runs = false
-      @rows_left = rows.dup
+      @rows_left = table_rows.dup
       without_votes { instance_exec(&@body) }
       expect @rows_left.empty?, 'the setup has not run the rows'
       nil
