@@ -7,7 +7,7 @@ require 'shellwords'
 require_relative '../../tools/lib/releases'
 
 # Every command that the documentation names is there, and knows the options that it is given. What stands in console
-# blocks of README.md and docs/how-to.md is typed on real machines besides: `lab/scenarios ten-minute-start how-to`; the
+# blocks of README.md and docs/how-to.md is typed on real machines besides: `lab/scenarios how-to`; the
 # examples of docs/plan-language.md are tests of planctl. The product also knows the commands and options in the user
 # docs of the last release.
 RSpec.describe 'commands in the documentation' do

@@ -7,7 +7,7 @@
 namespace plan::watch {
 namespace {
 
-// The lab's scenario `log-disk-full` has a disk that is full.
+// The lab's row `health/log-disk-full` has a disk that is full.
 TEST(DiskSpace, IsNotFullWithRoomOrWithoutALimitOrWhenUnknown) {
   const orchestrator::TemporaryDirectory directory;
   EXPECT_EQ(first_full({directory.path(), "/proc", directory.file("missing")}), std::nullopt);

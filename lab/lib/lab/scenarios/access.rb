@@ -40,27 +40,3 @@ module Lab
     end
   end
 end
-
-Lab::Scenario.define 'stolen-certificate', 'who has but a certificate of the CA gets 403, and the audit a line' do
-  manual_runs
-  formed_cluster
-  stolen = Lab::StolenCertificate.new(server.machine, member(3), "web#{Time.now.to_i}.#{Lab::Settings::DOMAIN}")
-  stolen.steal
-  begin
-    codes = []
-    expect_databases_untouched do
-      attempts_with(stolen, member(1)).each do |what, (attempt, code)|
-        answer = attempt.call
-        expect answer == [403, code], "#{what}: the answer was #{answer}, not 403 #{code}"
-        codes << code
-        expect refusals(stolen.certname) == codes, "#{what}: the audit has #{refusals(stolen.certname)}, not #{codes}"
-        note "#{what}: 403 #{code}, and a line in the audit"
-      end
-    end
-    known = cluster.status['orchestrator']['members'].keys
-    expect known.sort == cluster.members.map(&:certname).sort, "the orchestrator knows #{known}"
-    expect_second_run_changes_nothing
-  ensure
-    stolen.give_back
-  end
-end

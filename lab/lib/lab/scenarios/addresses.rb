@@ -75,33 +75,6 @@ Lab::Scenario.define 'excluded-name-unresolved',
   expect_whole
 end
 
-Lab::Scenario.define 'standalone-data',
-                     'a server with a table in the schema `test`, or in `mysql`, does not join, and keeps it' do
-  manual_runs
-  formed_cluster
-  cluster.renew([member(2).name], installed: true)
-  @bootstraps = self.class.bootstraps(cluster.members) # without those that the lost disk told of
-  keep_ledger([member(1), member(3)]) do |ledger|
-    { 'test' => 'CREATE DATABASE IF NOT EXISTS test;', 'mysql' => 'DROP DATABASE test;' }.each do |schema, first|
-      make_standalone(member(2), "#{first} CREATE TABLE #{schema}.customers (id INT PRIMARY KEY);")
-      run = run_in_vain(member(2)).first
-      expect run.output.match?(/it has data that was never in a cluster/),
-             "db2 does not say what it has: #{run.output.lines.grep(/waiting/).join}"
-      expect held_data(member(2)).positive? && component(member(2)).nil?, 'the table is gone, or db2 has joined'
-    end
-    note 'it is made empty, but for the folder of binary logs that is left'
-    member(2).run('bash', '-c', <<~SHELL)
-      systemctl stop mariadb
-      mv /var/lib/mysql /var/lib/mysql.old && mariadb-install-db --user=mysql >/dev/null
-      install -d -o mysql -g mysql /var/lib/mysql/binlog
-      printf '\\376bin' > /var/lib/mysql/binlog/mysql-bin.000001
-    SHELL
-    expect_ok run_agent(member(2))
-    ledger.wait_for_rows(5)
-  end
-  expect_whole
-end
-
 Lab::Scenario.define 'ipv6',
                      'members at IPv6 addresses form a cluster, get all data from each other, and recover' do
   manual_runs

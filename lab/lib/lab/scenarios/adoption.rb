@@ -27,6 +27,7 @@ Lab::Scenario.define 'adoption', 'a cluster made by hand is taken over and stays
   @bootstraps = self.class.bootstraps(cluster.members)
   keep_ledger do |ledger|
     expect_restarts_to_offer_tls { expect_ok run_together }
+    expect_replication(ssl: false)
     cut(member(2))
     ledger.wait_for_rows(Lab::Scenario::ROWS)
     boot(member(2))

@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 # What goes wrong around a member's run, and what the member must make of it.
-
 module Lab
   # What several of these have in common.
   class Scenario
@@ -16,6 +15,24 @@ module Lab
       expect errors.any? { |line| line.match?(saying) }, "no error says #{saying.inspect}: #{errors.join}"
       expect run.output.include?("#{applied}]/ensure: defined"), 'the rest of the catalog was not applied'
       expect_no_dead_letters [run]
+    end
+
+    def expect_types_to_be_generated
+      said = server.machine.run('puppet', 'generate', 'types', '--environment', 'production')
+      missing = Dir.glob('*.rb', base: File.join(Settings.project_dir, 'lib/puppet/type')).reject do |file|
+        server.machine.try('test', '-s', server.environment.path(".resource_types/#{file.sub(/rb\z/, 'pp')}")).ok?
+      end
+      expect missing.empty?, "not generated: #{missing.join(', ')}: #{said}"
+    end
+
+    def expect_run_to_warn_without_orchestrator
+      server.stop_orchestrator
+      run = expect_databases_untouched { run_agent(member(1)) }
+      expect run.output.match?(/^Warning: .*orchestrator/i), 'no warning tells that the orchestrator cannot be reached'
+      expect run.seconds < 60, "the run took #{run.seconds.round} s: it waited for the orchestrator, with all in place"
+      server.start_orchestrator
+      expect_ok [run, run_agent(member(1))]
+      expect_whole
     end
 
     # Runs the first member's agent and kills it (-9) at the first line that matches: one the agent says, or one that
@@ -66,38 +83,53 @@ module Lab
       journal&.close
     end
   end
-end
 
-Lab::Scenario.define 'parts-missing', 'no orchestrator or library: a new node fails one resource; a member warns' do
-  manual_runs
-  fresh_cluster('member_parameters' => { 'wait' => 10 })
-  server.stop_orchestrator
-  expect_only_host_failed run_agent(member(1)), saying: /#{Lab::Settings::ORCHESTRATOR_PORT}/
-  server.start_orchestrator
-  change({})
-  begin
-    server.machine.run('mv', library = server.environment.path('modules/galera/lib/puppet_x/galera/native'), '/root')
-    # The snapshot needs the library, too, and the site's option file comes after it.
-    expect_only_host_failed run_agent(member(2)), saying: /plan_engine\.so/, applied: '50-galera.conf'
-  ensure
-    server.machine.run('mv', '/root/native', library)
+  Scenario.table 'first-runs', 'first runs that cannot succeed say why, and the cluster forms afterwards' do
+    setup do
+      manual_runs
+      fresh_cluster
+      run_rows { change('member_parameters' => { 'wait' => 10 }) }
+      change({})
+      expect_ok run_together
+      expect_whole
+      expect_run_to_warn_without_orchestrator
+    end
+
+    # The first three rows need a member's very first run, so each has its own member.
+    row 'no-orchestrator', 'one resource fails, and the rest of the catalog is applied' do
+      server.stop_orchestrator
+      expect_only_host_failed run_agent(member(1)), saying: /#{Settings::ORCHESTRATOR_PORT}/
+      server.start_orchestrator
+    end
+
+    row 'no-library', 'the same without the native library, which `puppet generate types` does not need' do
+      server.machine.run('mv', library = server.environment.path('modules/galera/lib/puppet_x/galera/native'), '/root')
+      expect_types_to_be_generated
+      # The snapshot needs the library, too, and the site's option file comes after it.
+      expect_only_host_failed run_agent(member(2)), saying: /plan_engine\.so/, applied: '50-galera.conf'
+    ensure
+      server.machine.run('rm', '-rf', server.environment.path('.resource_types'))
+      server.machine.run('mv', '/root/native', library)
+      server.machine.run('systemctl', 'reload', 'puppetserver') # it has cached the generated types
+    end
+
+    row 'unknown-cluster', 'a member of an undeclared cluster names those that are declared' do
+      change('cluster' => 'cluster_that_nobody_declared', 'member_parameters' => { 'wait' => 10 })
+      expect_only_host_failed run_agent(member(3)), saying: /cluster_that_nobody_declared.*#{Settings::CLUSTER}/
+      cluster.renew([member(3).name], installed: true) # it has stored the wrong name
+    end
+
+    row 'include-missing', "my.cnf does not include the cluster's settings: no server starts outside of it" do
+      change('member_parameters' => { 'wait' => Scenario::SHORT_WAIT })
+      leave_out_include(*cluster.members)
+      runs = run_together
+      started = asked_of_all('SELECT @@wsrep_on').reject { |_, answer| answer.empty? }
+      expect started.empty?, "servers were started, with wsrep_on #{started}"
+      expect runs.any? { |run| run.output.match?(Scenario::NOT_READ) },
+             "no run says which file is not read: #{runs.map(&:output).join}"
+      put_include_back(*cluster.members)
+    end
   end
-  expect_ok run_together
-  expect_whole
-
-  server.stop_orchestrator
-  run = expect_databases_untouched { run_agent(member(1)) }
-  expect run.output.match?(/^Warning: .*orchestrator/i), 'no warning tells that the orchestrator cannot be reached'
-  expect run.seconds < 60, "the run took #{run.seconds.round} s: it waited for the orchestrator, with all in place"
-  server.start_orchestrator
-  expect_ok [run, run_agent(member(1))]
-  expect_whole
-end
-
-Lab::Scenario.define 'unknown-cluster', 'who is of an undeclared cluster says which ones are declared' do
-  manual_runs
-  fresh_cluster('cluster' => 'cluster_that_nobody_declared', 'member_parameters' => { 'wait' => 10 })
-  expect_only_host_failed run_agent(member(1)), saying: /cluster_that_nobody_declared.*#{Lab::Settings::CLUSTER}/
 end
 
 Lab::Scenario.define 'agent-killed', 'kill -9 of an agent, again and again, in the middle: the next run goes on' do

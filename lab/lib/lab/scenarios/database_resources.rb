@@ -3,7 +3,6 @@
 require 'json'
 
 # Databases, users and grants in the members' own catalogs, as docs/databases-and-users.md has them.
-
 module Lab
   # What these have in common.
   class Scenario
@@ -125,63 +124,50 @@ module Lab
              "the report does not have them as skipped: #{skipped.transform_values { |status| status['skipped'] }}"
     end
   end
-end
 
-Lab::Scenario.define 'database-resources', 'databases and accounts in the catalogs of new members: one run each' do
-  manual_runs
-  fresh_members_with_databases
-  runs = run_together
-  expect_ok runs
-  expect_together
-  expect_applied_once(runs)
-  expect_shop_usable
-  expect_quiet_runs
+  Scenario.table 'database-resources', 'databases and accounts in the catalogs of new members are applied once' do
+    setup do
+      manual_runs
+      fresh_members_with_databases('wait' => 5, 'desired_role' => 'follower')
+      run = run_agent(member(1))
+      expect_ok run
+      expect_all_skipped(run)
 
-  note 'somebody removes the account, and all agents run at the same time'
-  member(2).run('mariadb', '--execute', "DROP USER 'shop'@'%'")
-  runs = run_together
-  expect_ok runs
-  made = changers(runs, 'Mysql_user[shop@%]')
-  expect made.length == 1, "the account was made again by #{made}"
-  expect_quiet_runs
-ensure
-  back_to_usual_databases
-end
+      declare_databases
+      runs = run_together
+      expect_ok runs
+      expect_together
+      expect_applied_once(runs)
+      expect_shop_usable
+      complete_address_lists
+      expect_quiet_runs
+      run_rows
+    ensure
+      back_to_usual_databases
+    end
 
-Lab::Scenario.define 'database-resources-waiting', 'a run that waits in vain skips them, the next one applies them' do
-  manual_runs
-  fresh_members_with_databases('wait' => 5, 'desired_role' => 'follower')
-  run = run_agent(member(1))
-  expect_ok run
-  expect_all_skipped(run)
-  declare_databases
-  runs = run_together
-  expect_ok runs
-  expect_together
-  expect_applied_once(runs)
-  complete_address_lists
-  expect_quiet_runs
-ensure
-  back_to_usual_databases
-end
+    row 'account-removed', 'somebody removes the account, and all agents run at the same time' do
+      member(2).run('mariadb', '--execute', "DROP USER 'shop'@'%'")
+      runs = run_together
+      expect_ok runs
+      made = changers(runs, 'Mysql_user[shop@%]')
+      expect made.length == 1, "the account was made again by #{made}"
+      expect_quiet_runs
+    end
 
-Lab::Scenario.define 'database-resources-killed', 'the run whose turn it is gets killed; its next one ends the turn' do
-  manual_runs
-  fresh_members_with_databases
-  expect_ok run_together
-  expect_together
-  declare_databases({ 'wait' => 10 }, Lab::Scenario::LONG_CHANGE)
-  killed, *others = cluster.members
-  at_the_moment(-> { changing?(killed) }, -> { kill_agent(killed) }) { run_agent(killed) }
-  runs = keep(cluster.run(others))
-  expect_ok runs
-  expect_waiting_for(runs, 'its turn to apply the resources that need the database',
-                     "while #{killed.certname} does that")
-  expect changers(runs, 'Exec[long change]').empty?, 'another member changed something meanwhile'
-  let_change_end(cluster.members)
-  expect_ok run_agent(killed)
-  expect_quiet_runs
-  expect rows(killed, 'changes') == 1, 'the change was not made once'
-ensure
-  back_to_usual_databases
+    row 'run-killed', 'the run whose turn it is gets killed; its next one ends the turn' do
+      declare_databases({ 'wait' => 10 }, Scenario::LONG_CHANGE)
+      killed, *others = cluster.members
+      at_the_moment(-> { changing?(killed) }, -> { kill_agent(killed) }) { run_agent(killed) }
+      runs = keep(cluster.run(others))
+      expect_ok runs
+      expect_waiting_for(runs, 'its turn to apply the resources that need the database',
+                         "while #{killed.certname} does that")
+      expect changers(runs, 'Exec[long change]').empty?, 'another member changed something meanwhile'
+      let_change_end(cluster.members)
+      expect_ok run_agent(killed)
+      expect_quiet_runs
+      expect rows(killed, 'changes') == 1, 'the change was not made once'
+    end
+  end
 end

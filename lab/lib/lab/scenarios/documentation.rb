@@ -172,22 +172,12 @@ module Lab
   end
 end
 
-Lab::Scenario.define 'ten-minute-start', 'the README to the letter, on machines that have nothing' do
+Lab::Scenario.define 'how-to', 'the README and docs/how-to.md to the letter, while rows are written' do
   manual_runs
   clean_machines
   expect_no_compiler
-  from = Lab::Shell.now
   set_up
-  note format('from the archive to the cluster: %.0f s', Lab::Shell.now - from)
   expect_together
-ensure
-  back_to_usual
-end
-
-Lab::Scenario.define 'how-to', 'docs/how-to.md to the letter, section by section, while rows are written' do
-  manual_runs
-  clean_machines
-  set_up
   keep_ledger do |ledger|
     happens = {
       'Add a member' => { 0 => -> { cluster.renew(%w[db4], instead_of: [], installed: true) } },

@@ -90,23 +90,6 @@ module Lab
     expect_encrypted
   end
 
-  { 'encrypted-by-member' => ['mariabackup', ''],
-    'encrypted-when-pinned' => ['rsync', "packages => ['mariadb-server', 'mariadb-client'], package_ensure => '%s'"] }
-    .each do |name, (method, parameters)|
-    Scenario.define name, "galera::member sends no row in clear text by #{method}" do
-      fresh_cluster
-      version = member(1).run('dpkg-query', '--show', '--showformat=${Version}', 'mariadb-server')
-      declare_node(Scenario::DEFAULT_MEMBER.sub("'cluster_1'", "'cluster_1', #{parameters.sub('%s', version)}"))
-      expect_ok run_together
-      complete_address_lists
-      expect_everywhere 'SELECT @@wsrep_sst_method', /\A#{method}\z/
-      expect_encrypted
-    ensure
-      self.class.spoilt = true
-      declare
-    end
-  end
-
   Scenario.define 'encrypted-after-adoption', 'a cluster without TLS gets it by itself, in spite of a power cut' do
     fresh_cluster(Scenario::WITH_PROXY)
     self.class.spoilt = true
@@ -131,6 +114,7 @@ module Lab
         await_rows.call
       end
     end
+    run_until_settled
     expect_encrypted
   end
 

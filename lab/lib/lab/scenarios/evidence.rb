@@ -76,73 +76,74 @@ module Lab
     expect logged.grep(/galera_probe/).empty?, "the servers log the probe: #{logged.grep(/galera_probe/).first}"
   end
 
-  Scenario.define 'writes-held-up', 'locks, flow control and a frozen server are noticed within 15 seconds' do
-    cluster_with_health_port
-    with_impatient_client(member(2)) do
-      ['FLUSH TABLES WITH READ LOCK', 'LOCK TABLES probe.orders WRITE', 'BEGIN; SELECT id FROM probe.orders FOR UPDATE',
-       'BACKUP STAGE START; BACKUP STAGE BLOCK_COMMIT'].each do |lock|
-        with_session(member(2)) do |session|
-          session.query(lock)
-          expect_noticed lock, 'commits nothing'
+  Scenario.table 'findings', 'what the status and the watchers keep through restarts' do
+    setup do
+      cluster_with_health_port
+      self.class.spoilt = true
+      run_rows
+    end
+
+    row 'on-a-member', 'a disabled agent, and the status on a member of a dead cluster' do
+      await_local_status(member(1), Scenario::HEALTHY, 'Primary/Synced')
+      member(2).run(*member(2).puppet, 'agent', '--disable')
+      expect_noticed 'a disabled agent', 'has a disabled agent', '"problems":[]'
+      begin
+        server.machine.run('systemctl', 'stop', 'plan-orchestrator.socket', 'plan-orchestrator')
+        await_local_status(member(1), Scenario::UNKNOWN, 'Primary/Synced')
+        cluster.members.each(&:shut_down) # after a power cut of all, Galera would recover by itself
+        boot(*cluster.members)
+        await_local_status(member(1), Scenario::NOT_HEALTHY, 'this member is', 'emergency_start')
+        [server.machine, member(1)].each do |machine|
+          expect !machine.try(*machine.puppet, 'galera', 'members').ok?, "`members` succeeds on #{machine.name}"
         end
-        await_healthy
+      ensure
+        server.machine.run('systemctl', 'start', 'plan-orchestrator.socket', 'plan-orchestrator')
       end
-      with_session(member(3)) do |session|
-        session.query('SET wsrep_on = OFF; LOCK TABLES probe.orders WRITE')
-        expect_noticed 'a blocked applier', 'commits nothing'
-      end
+      note await_status(/\A\S+ down/, /#{member(2).certname} .*its agent is disabled\n.*--enable/)
+      member(2).run(*member(2).puppet, 'agent', '--enable')
+      await_healthy(seconds: Scenario::REPAIR_SECONDS)
+    end
+
+    row 'events-and-damage', 'events that do not run once, a damaged table, and a server that cannot start' do
+      execute_sql(member(1), Scenario::BILLING)
+      expect_noticed 'no scheduler', '`billing`.`charge` runs on no member'
+      cluster.members.each { |machine| execute_sql(machine, 'SET GLOBAL event_scheduler = ON') }
+      execute_sql(member(2), 'SET wsrep_on = OFF; ALTER EVENT billing.charge ENABLE')
+      expect_noticed 'enabled twice', "runs on each of #{member(1).certname}, #{member(2).certname}"
+      execute_sql(member(1), 'ALTER DEFINER = root@localhost EVENT billing.charge ENABLE')
+      expect_noticed 'the advised fix', '"notices":[]'
+
+      damaged = member(3)
+      damage = ->(file, *at) { damaged.run('dd', 'if=/dev/urandom', "of=/var/lib/mysql/#{file}", 'conv=notrunc', *at) }
+      advice = /puppet galera rebuild #{Settings::CLUSTER} #{damaged.certname}/
+      with_server_stopped(damaged) { damage.call('billing/fees.ibd', 'bs=16k', 'seek=10', 'count=2') }
+      await_healthy(seconds: Scenario::REPAIR_SECONDS)
+      planned('compare', exit_code: 1)
+      note await_status(/\A\S+ degraded/, /`billing`.`fees` cannot be read/, advice)
+      with_server_stopped(damaged) { damage.call('ib_logfile0', 'bs=4k', 'count=4') }
+      note await_status(/if its files are damaged, '#{advice}/, /`fees` cannot be read/)
+      planned('rebuild', damaged.certname, '--discard', '--yes')
       await_healthy
-      signal_database(member(2), 'STOP')
-      expect_noticed 'a frozen server', '"health":"degraded"'
-      signal_database(member(2), 'CONT')
     end
-    await_healthy(seconds: Scenario::REPAIR_SECONDS)
-  end
 
-  Scenario.define 'findings-stay', 'events that do not run once, a damaged table, and a server that cannot start' do
-    cluster_with_health_port
-    self.class.spoilt = true
-    execute_sql(member(1), Scenario::BILLING)
-    expect_noticed 'no scheduler', '`billing`.`charge` runs on no member'
-    cluster.members.each { |machine| execute_sql(machine, 'SET GLOBAL event_scheduler = ON') }
-    execute_sql(member(2), 'SET wsrep_on = OFF; ALTER EVENT billing.charge ENABLE')
-    expect_noticed 'enabled twice', "runs on each of #{member(1).certname}, #{member(2).certname}"
-    execute_sql(member(1), 'ALTER DEFINER = root@localhost EVENT billing.charge ENABLE')
-    expect_noticed 'the advised fix', '"notices":[]'
-
-    damaged = member(3)
-    damage = ->(file, *at) { damaged.run('dd', 'if=/dev/urandom', "of=/var/lib/mysql/#{file}", 'conv=notrunc', *at) }
-    advice = /puppet galera rebuild #{Settings::CLUSTER} #{damaged.certname}/
-    with_server_stopped(damaged) { damage.call('billing/fees.ibd', 'bs=16k', 'seek=10', 'count=2') }
-    await_healthy(seconds: Scenario::REPAIR_SECONDS)
-    planned('compare', exit_code: 1)
-    note await_status(/\A\S+ degraded/, /`billing`.`fees` cannot be read/, advice)
-    with_server_stopped(damaged) { damage.call('ib_logfile0', 'bs=4k', 'count=4') }
-    note await_status(/if its files are damaged, '#{advice}/, /`fees` cannot be read/)
-    planned('rebuild', damaged.certname, '--discard', '--yes')
-    await_healthy
-  end
-
-  Scenario.define 'status-on-a-member', 'a disabled agent, and the status on a member of a dead cluster' do
-    cluster_with_health_port
-    self.class.spoilt = true
-    await_local_status(member(1), Scenario::HEALTHY, 'Primary/Synced')
-    member(2).run(*member(2).puppet, 'agent', '--disable')
-    expect_noticed 'a disabled agent', 'has a disabled agent', '"problems":[]'
-    begin
-      server.machine.run('systemctl', 'stop', 'plan-orchestrator.socket', 'plan-orchestrator')
-      await_local_status(member(1), Scenario::UNKNOWN, 'Primary/Synced')
-      cluster.members.each(&:shut_down) # after a power cut of all, Galera would recover by itself
-      boot(*cluster.members)
-      await_local_status(member(1), Scenario::NOT_HEALTHY, 'this member is', 'emergency_start')
-      [server.machine, member(1)].each do |machine|
-        expect !machine.try(*machine.puppet, 'galera', 'members').ok?, "`members` succeeds on #{machine.name}"
+    row 'components-recorded', 'watchers record both sides of a split that pc.bootstrap has made' do
+      first, second, third = cluster.members
+      before = await_component(third, first, second, third).last
+      execute_sql(first, Scenario::NEW_ORDER)
+      split([first, second], [third]) do
+        wait_for_component(third, 'non-Primary')
+        third.set_provider_option('pc.bootstrap', 1)
+        common, majority = await_component(first, first, second).last(2)
+        left, alone = await_component(third, third).last(2)
+        expect [common, left].all? { |one| one['from'] == before['from'] && one['to'] == majority['from'] - 1 },
+               'the common component does not last until the split'
+        expect alone.slice('state_uuid', 'from') == majority.slice('state_uuid', 'from'), 'the sides begin differently'
+        expect majority['since'] == common['since'], 'the majority has a break'
+        expect alone['since'] == alone['from'], 'the member that was cut off has no break'
+        stop_database(third)
       end
-    ensure
-      server.machine.run('systemctl', 'start', 'plan-orchestrator.socket', 'plan-orchestrator')
+      expect_ok run_on([third]) # after pc.bootstrap, only an agent run starts it
+      await_component(third, first, second, third)
     end
-    note await_status(/\A\S+ down/, /#{member(2).certname} .*its agent is disabled\n.*--enable/)
-    member(2).run(*member(2).puppet, 'agent', '--enable')
-    await_healthy(seconds: Scenario::REPAIR_SECONDS)
   end
 end

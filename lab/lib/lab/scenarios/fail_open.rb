@@ -105,15 +105,4 @@ module Lab
       await_status(/degraded.*no proxy checks the members/m)
     end
   end
-
-  Scenario.define 'writer-spared', 'port checks, a locking dump and a rebuild leave the writer and its clients alone' do
-    behind_proxies do
-      expect_port_checks_to_block_nobody
-      expect_careful_health_port(member(1))
-      with_clients do
-        expect_locking_dump_to_finish
-        expect_rebuild_to_spare_writer
-      end
-    end
-  end
 end

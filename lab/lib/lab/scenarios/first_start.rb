@@ -1,18 +1,13 @@
 # frozen_string_literal: true
 
-# Settings with which mariadbd does not start: at the first start of a cluster, at one after an outage, and of a member.
+# Settings with which mariadbd fails at the first start of a cluster.
 
 module Lab
   # What these have in common.
   class Scenario
     MISSPELT = { 'max_conections' => 300 }.freeze
-    CORRECT = { 'max_connections' => 300 }.freeze
 
     private
-
-    def declare_settings(settings)
-      declare('member_parameters' => { 'override_options' => { 'mysqld' => settings } })
-    end
 
     # Runs that fail, name the setting and start the server no more than once.
     def expect_named(runs, cause)
@@ -51,17 +46,4 @@ Lab::Scenario.define 'settings-unwritable', 'the file of settings cannot be writ
   change({})
   expect_ok run_together
   expect_whole(restarts: 0..1)
-end
-
-Lab::Scenario.define 'corrected-under-a-living-cluster', 'a failed member starts with the corrected setting' do
-  manual_runs
-  with_ledger do |ledger|
-    ledger.wait_for_rows(10)
-    declare_settings(Lab::Scenario::MISSPELT)
-    runs = run_together
-    expect_named(runs, 'max_conections')
-    declare_settings(Lab::Scenario::CORRECT)
-    run_until_settled
-    expect_whole
-  end
 end

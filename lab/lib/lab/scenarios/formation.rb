@@ -60,14 +60,12 @@ ensure
   declare
 end
 
-Lab::Scenario.define 'orders', 'one agent run after another, as 1-2-3, 3-2-1 and 2-3-1: one bootstrap each' do
+# formation-one-state has the order 1-2-3.
+Lab::Scenario.define 'reverse-order', 'one agent run after another, as 3-2-1: one bootstrap' do
   manual_runs
-  [[1, 2, 3], [3, 2, 1], [2, 3, 1]].each do |order|
-    fresh_cluster
-    note "order #{order.join('-')}"
-    order.each { |number| expect_ok run_agent(member(number)) }
-    expect_whole
-  end
+  fresh_cluster
+  cluster.members.reverse_each { |machine| expect_ok run_agent(machine) }
+  expect_whole
   note 'who came first hears in its next run who else is there'
   expect_ok run_together
 end

@@ -112,18 +112,27 @@ module Lab
     end
   end
 
-  Scenario.define 'switchover-under-load', 'pools behind two proxies: no stale read, no deadlock, no transaction cut' do
-    behind_proxies do
+  Scenario.table 'switchovers', 'what pools behind two proxies notice when the writer moves, or must stay' do
+    setup { behind_proxies { run_rows } }
+
+    row 'writer-spared', 'port checks, a locking dump and a rebuild leave the writer and its clients alone' do
+      expect_port_checks_to_block_nobody
+      expect_careful_health_port(member(1))
+      with_clients do
+        expect_locking_dump_to_finish
+        expect_rebuild_to_spare_writer
+      end
+    end
+
+    row 'under-load', 'pools behind two proxies: no stale read, no deadlock, no transaction cut' do
       with_clients(['ActiveRecord', 'no pool', 'no pause']) do
         expect_switchovers_to_spare_others
         expect_pools_to_leave_read_only_writer
       end
+      expect_everywhere "SELECT COUNT(*) FROM information_schema.PLUGINS WHERE PLUGIN_NAME LIKE 'metadata%'", /\A0\z/
     end
-    expect_everywhere "SELECT COUNT(*) FROM information_schema.PLUGINS WHERE PLUGIN_NAME LIKE 'metadata%'", /\A0\z/
-  end
 
-  Scenario.define 'switchover-waits', 'a migration of three minutes survives; long work is cut only on request' do
-    behind_proxies do
+    row 'long-work', 'a migration of three minutes survives; long work is cut only on request' do
       with_clients do
         expect_switchover_to_wait_for('lock', 'CREATE TABLE jobs (id INT PRIMARY KEY); LOCK TABLES jobs READ;')
         expect_switchover_to_wait_for('transaction', 'BEGIN; INSERT INTO jobs VALUES (1);') do |session|
@@ -133,6 +142,15 @@ module Lab
         expect_no_faults
         expect_migration_to_finish { note planned('switchover', '--yes').lines.uniq.join }
         expect expect_no_faults.members.size == 2, 'the writer has not moved once'
+      end
+    end
+
+    row 'stops-by-hand', 'systemctl restart and a reboot let short transactions finish' do
+      with_clients do
+        member(1).run('mariadb', '--execute', 'CREATE OR REPLACE TABLE pool.jobs (id INT PRIMARY KEY)')
+        expect_transaction_to_survive("restart #{Settings::MARIADB_UNIT}")
+        Firmware.on(cluster.members) { expect_transaction_to_survive('reboot') }
+        expect_stop_in_spite_of_long_work
       end
     end
   end

@@ -3,7 +3,6 @@
 require 'json'
 
 # Members that are Primary and yet fail or delay writes: status and health port must show it.
-
 module Lab
   # Helpers of these scenarios.
   class Scenario
@@ -98,97 +97,100 @@ module Lab
       file.ok? ? JSON.parse(file.out) : []
     end
   end
-end
 
-Lab::Scenario.define 'queries-rejected', 'a member that rejects queries fails its health check, and is degraded' do
-  cluster_with_health_port
-  %w[ALL ALL_KILL].each do |mode|
-    member(2).try('mariadb', '--execute', "SET GLOBAL wsrep_reject_queries = #{mode}")
-    await_health_check(member(2), 503)
-    expect_status Lab::Scenario::NOT_HEALTHY,
-                  saying: ["#{member(2).certname} rejects queries", 'wsrep_reject_queries = NONE']
-    execute_sql(member(2), 'SET GLOBAL wsrep_reject_queries = NONE')
-    await_healthy
-  end
-end
+  Scenario.table 'health', 'a member is Primary, and yet fails or delays writes' do
+    setup do
+      cluster_with_health_port
+      run_rows
+    end
 
-Lab::Scenario.define 'connections-exhausted', 'at max_connections root can log in, and the health check fails' do
-  cluster_with_health_port
-  full = member(2)
-  limit = execute_sql(full, 'SELECT @@max_connections').dig(0, 0)
-  full.run('systemctl', 'stop', 'galera-watch')
-  with_all_connections_taken(full) do
-    full.run('systemctl', 'start', 'galera-watch')
-    # The watcher takes the reserved connection for the moment of each poll.
-    Lab::Shell.wait_until('root to log in', seconds: 5, every: 0.3) { Lab::Status.query(full, 'SELECT 1') }
-    await_health_check(full, 503)
-    await_overview('max_connections')
-  end
-  Lab::Shell.wait_until('the limit to be raised', seconds: 5) do
-    Lab::Status.query(full, "SET GLOBAL max_connections = #{limit}")
-  end
-  await_healthy
-end
+    row 'weak-durability', 'status names settings that weaken durability, and stays healthy' do
+      execute_sql(member(2), 'SET GLOBAL innodb_flush_log_at_trx_commit = 2')
+      await_overview('innodb_flush_log_at_trx_commit')
+      expect_status Scenario::HEALTHY,
+                    saying: ["notice: #{member(2).certname} runs with innodb_flush_log_at_trx_commit = 2"]
+      execute_sql(member(2), 'SET GLOBAL innodb_flush_log_at_trx_commit = 1')
+      await_overview('"notices":[]')
+    end
 
-Lab::Scenario.define 'backup-lock-left-behind', 'a short read lock is healthy, one that stays is degraded' do
-  cluster_with_health_port
-  with_session(member(3)) do |backup|
-    backup.query('FLUSH TABLES WITH READ LOCK')
-    write = -> { execute_sql(member(1), Lab::Scenario::NEW_ORDER) }
-    await_overview('Donor/Desynced', '"problems":[]', &write)
-    await_overview('"health":"degraded"', seconds: 120, &write)
-    expect_status Lab::Scenario::NOT_HEALTHY,
-                  saying: ["#{member(3).certname} is desynced by a read or backup lock", ' s behind', 'next: ']
-  end
-  await_healthy
-end
+    row 'queries-rejected', 'a member that rejects queries fails its health check, and is degraded' do
+      %w[ALL ALL_KILL].each do |mode|
+        member(2).try('mariadb', '--execute', "SET GLOBAL wsrep_reject_queries = #{mode}")
+        await_health_check(member(2), 503)
+        expect_status Scenario::NOT_HEALTHY,
+                      saying: ["#{member(2).certname} rejects queries", 'wsrep_reject_queries = NONE']
+        execute_sql(member(2), 'SET GLOBAL wsrep_reject_queries = NONE')
+        await_healthy
+      end
+    end
 
-Lab::Scenario.define 'weak-durability', 'status names settings that weaken durability, and stays healthy' do
-  cluster_with_health_port
-  execute_sql(member(2), 'SET GLOBAL innodb_flush_log_at_trx_commit = 2')
-  await_overview('innodb_flush_log_at_trx_commit')
-  expect_status Lab::Scenario::HEALTHY,
-                saying: ["notice: #{member(2).certname} runs with innodb_flush_log_at_trx_commit = 2"]
-  execute_sql(member(2), 'SET GLOBAL innodb_flush_log_at_trx_commit = 1')
-  await_overview('"notices":[]')
-end
+    row 'connections-exhausted', 'at max_connections root can log in, and the health check fails' do
+      full = member(2)
+      limit = execute_sql(full, 'SELECT @@max_connections').dig(0, 0)
+      full.run('systemctl', 'stop', 'galera-watch')
+      with_all_connections_taken(full) do
+        full.run('systemctl', 'start', 'galera-watch')
+        # The watcher takes the reserved connection for the moment of each poll.
+        Shell.wait_until('root to log in', seconds: 5, every: 0.3) { Status.query(full, 'SELECT 1') }
+        await_health_check(full, 503)
+        await_overview('max_connections')
+      end
+      Shell.wait_until('the limit to be raised', seconds: 5) do
+        Status.query(full, "SET GLOBAL max_connections = #{limit}")
+      end
+      await_healthy
+    end
 
-Lab::Scenario.define 'log-disk-full', 'a full disk on one member stops all writes: status names member and cause' do
-  cluster_with_health_port
-  with_small_log_disk(member(3)) do
-    await_healthy
-    member(3).try('sh', '-c', 'cat /dev/zero >/srv/binlog/filler')
-    stalled = Array.new(200).any? { Lab::Status.query(member(1), Lab::Scenario::NEW_ORDER).nil? }
-    expect stalled, 'the full disk did not stop the writes'
-    await_overview('flow control pauses the writes', seconds: 55)
-    name = member(3).certname
-    expect_status Lab::Scenario::NOT_HEALTHY, saying: ["#{name} has a full disk at /srv/binlog", "until #{name}"]
-    await_health_check(member(3), 503)
-    await_health_check(member(1), 200)
-    member(3).run('rm', '/srv/binlog/filler')
-    await_healthy(seconds: 120)
-    execute_sql(member(1), Lab::Scenario::NEW_ORDER)
-  end
-end
+    row 'lock-left-behind', 'a short read lock is healthy, one that stays is degraded' do
+      with_session(member(3)) do |backup|
+        backup.query('FLUSH TABLES WITH READ LOCK')
+        write = -> { execute_sql(member(1), Scenario::NEW_ORDER) }
+        await_overview('Donor/Desynced', '"problems":[]', &write)
+        await_overview('"health":"degraded"', seconds: 120, &write)
+        expect_status Scenario::NOT_HEALTHY,
+                      saying: ["#{member(3).certname} is desynced by a read or backup lock", ' s behind', 'next: ']
+      end
+      await_healthy
+    end
 
-Lab::Scenario.define 'components-recorded', 'watchers record both sides of a split that pc.bootstrap has made' do
-  cluster_with_health_port
-  self.class.spoilt = true
-  first, second, third = cluster.members
-  before = await_component(third, first, second, third).last
-  execute_sql(first, Lab::Scenario::NEW_ORDER)
-  split([first, second], [third]) do
-    wait_for_component(third, 'non-Primary')
-    third.set_provider_option('pc.bootstrap', 1)
-    common, majority = await_component(first, first, second).last(2)
-    left, alone = await_component(third, third).last(2)
-    expect [common, left].all? { |one| one['from'] == before['from'] && one['to'] == majority['from'] - 1 },
-           'the common component does not last until the split'
-    expect alone.slice('state_uuid', 'from') == majority.slice('state_uuid', 'from'), 'the sides begin differently'
-    expect majority['since'] == common['since'], 'the majority has a break'
-    expect alone['since'] == alone['from'], 'the member that was cut off has no break'
-    stop_database(third)
+    row 'writes-held-up', 'locks, flow control and a frozen server are noticed within 15 seconds' do
+      with_impatient_client(member(2)) do
+        ['FLUSH TABLES WITH READ LOCK', 'LOCK TABLES probe.orders WRITE',
+         'BEGIN; SELECT id FROM probe.orders FOR UPDATE',
+         'BACKUP STAGE START; BACKUP STAGE BLOCK_COMMIT'].each do |lock|
+          with_session(member(2)) do |session|
+            session.query(lock)
+            expect_noticed lock, 'commits nothing'
+          end
+          await_healthy
+        end
+        with_session(member(3)) do |session|
+          session.query('SET wsrep_on = OFF; LOCK TABLES probe.orders WRITE')
+          expect_noticed 'a blocked applier', 'commits nothing'
+        end
+        await_healthy
+        signal_database(member(2), 'STOP')
+        expect_noticed 'a frozen server', '"health":"degraded"'
+        signal_database(member(2), 'CONT')
+      end
+      await_healthy(seconds: Scenario::REPAIR_SECONDS)
+    end
+
+    row 'log-disk-full', 'a full disk on one member stops all writes: status names member and cause' do
+      with_small_log_disk(member(3)) do
+        await_healthy
+        member(3).try('sh', '-c', 'cat /dev/zero >/srv/binlog/filler')
+        stalled = Array.new(200).any? { Status.query(member(1), Scenario::NEW_ORDER).nil? }
+        expect stalled, 'the full disk did not stop the writes'
+        await_overview('flow control pauses the writes', seconds: 55)
+        name = member(3).certname
+        expect_status Scenario::NOT_HEALTHY, saying: ["#{name} has a full disk at /srv/binlog", "until #{name}"]
+        await_health_check(member(3), 503)
+        await_health_check(member(1), 200)
+        member(3).run('rm', '/srv/binlog/filler')
+        await_healthy(seconds: 120)
+        execute_sql(member(1), Scenario::NEW_ORDER)
+      end
+    end
   end
-  expect_ok run_on([third]) # after pc.bootstrap, only an agent run starts it
-  await_component(third, first, second, third)
 end

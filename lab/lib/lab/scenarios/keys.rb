@@ -120,21 +120,6 @@ module Lab
     end
   end
 
-  Scenario.define 'keys-members-only', 'a Puppet certificate, another cluster and a removed member cannot join' do
-    formed_cluster
-    self.class.spoilt = true
-    expect_secrets_hidden_from_mysql(member(1))
-    rest = [member(1), member(2)]
-    keep_ledger(rest) do
-      declare_cluster({}, 'cluster_size' => 2)
-      server.environment.write_node(member(3).certname, 'member_parameters' => { 'ensure' => 'absent' })
-      expect_ok run_on([member(3)])
-      await_keys(4, rest)
-    end
-    expect_transfer_port_to_refuse(member(3), joiner: member(2), donor: member(1))
-    expect_only_members_to_join(member(3))
-  end
-
   Scenario.define 'keys-lost-store', 'the members bring the keys back, a new machine gets them, and they change' do
     with_ledger do
       self.class.spoilt = true
@@ -150,11 +135,13 @@ module Lab
     end
   end
 
-  Scenario.define 'keys-lost-removal', 'the store is lost before the keys change for a removed member: they change' do
+  Scenario.define 'keys-members-only',
+                  'the keys change for a removed member, in spite of a lost store; then only members can join' do
     manual_runs
     formed_cluster
     self.class.spoilt = true
     complete_address_lists
+    expect_secrets_hidden_from_mysql(member(1))
     rest = [member(1), member(2)]
     declare_cluster({}, 'cluster_size' => 2)
     server.environment.write_node(member(3).certname, 'member_parameters' => { 'ensure' => 'absent' })
@@ -162,8 +149,12 @@ module Lab
     with_orchestrator_stopped { |host| host.run('sh', '-c', "rm -f #{Scenario::STORE} #{Scenario::STORE}-*") }
     expect rest.all? { |machine| keyring(machine)['revision'] == 1 }, 'the keys have changed before the loss'
     change(Scenario::WATCHED.merge('cluster_size' => 2))
-    expect_ok run_on(rest)
-    await_keys(4, rest)
+    keep_ledger(rest) do
+      expect_ok run_on(rest)
+      await_keys(4, rest)
+    end
+    expect_transfer_port_to_refuse(member(3), joiner: member(2), donor: member(1))
+    expect_only_members_to_join(member(3))
   end
 
   Scenario.define 'keys-from-puppet', 'a cluster moves to its own keys, with a member away and a power cut halfway' do

@@ -3,7 +3,6 @@
 require_relative '../site/earlier_release'
 
 # What happens to a cluster over the years: power cuts during DDL, a forced quorum, restored backups and snapshots.
-
 module Lab
   # What these scenarios share.
   class Scenario
@@ -93,6 +92,39 @@ module Lab
       boot(*cluster.members)
     end
   end
+
+  Scenario.table 'forced-side', 'a member that is cut off is made Primary by hand' do
+    setup do
+      manual_runs
+      run_rows { formed_cluster }
+    end
+
+    row 'rebooted', 'a member is made Primary by hand and rebooted, with no agent run: it takes a full transfer' do
+      with_forced_quorum { cut(member(3)) }
+      boot(member(3))
+      Shell.wait_until('db3 to refuse its start', seconds: Scenario::NOTICED_SECONDS) do
+        member(3).try('systemctl', 'is-failed', '--quiet', Settings::MARIADB_UNIT).ok?
+      end
+      expect_ok run_agent(member(3))
+      run_until_settled
+      expect_whole
+      expect_orders(1..7)
+      expect_copy_kept(member(3))
+    end
+
+    row 'kept', 'the majority is restarted, and joins a member that was made Primary by hand: it takes its data' do
+      with_forced_quorum do
+        add_orders(member(3), 101..120)
+        [1, 2].each { |number| member(number).run('systemctl', 'stop', Settings::MARIADB_UNIT) }
+      end
+      [1, 2].each { |number| member(number).run('systemctl', 'start', Settings::MARIADB_UNIT) }
+      wait_for_status('has writes that the others have lost')
+      2.times { run_until_settled }
+      expect_whole
+      expect_orders([1, *100..120])
+      [1, 2].each { |number| expect_copy_kept(member(number)) }
+    end
+  end
 end
 
 Lab::Scenario.define 'power-cut-in-ddl', 'power fails everywhere during ALTER TABLE: the same cluster comes back' do
@@ -137,38 +169,6 @@ Lab::Scenario.define 'zero-uuid', 'a cluster that 0.2.0 has left with the zero s
   expect_orders(1..20_003)
 ensure
   server.install_module(Lab::Release.find)
-end
-
-Lab::Scenario.define 'forced-side-rebooted',
-                     'a member is made Primary by hand and rebooted, with no agent run: it takes a full transfer' do
-  manual_runs
-  formed_cluster
-  with_forced_quorum { cut(member(3)) }
-  boot(member(3))
-  Lab::Shell.wait_until('db3 to refuse its start', seconds: Lab::Scenario::NOTICED_SECONDS) do
-    member(3).try('systemctl', 'is-failed', '--quiet', Lab::Settings::MARIADB_UNIT).ok?
-  end
-  expect_ok run_agent(member(3))
-  run_until_settled
-  expect_whole
-  expect_orders(1..7)
-  expect_copy_kept(member(3))
-end
-
-Lab::Scenario.define 'forced-side-kept',
-                     'the majority is restarted, and joins a member that was made Primary by hand: it takes its data' do
-  manual_runs
-  formed_cluster
-  with_forced_quorum do
-    add_orders(member(3), 101..120)
-    [1, 2].each { |number| member(number).run('systemctl', 'stop', Lab::Settings::MARIADB_UNIT) }
-  end
-  [1, 2].each { |number| member(number).run('systemctl', 'start', Lab::Settings::MARIADB_UNIT) }
-  wait_for_status('has writes that the others have lost')
-  2.times { run_until_settled }
-  expect_whole
-  expect_orders([1, *100..120])
-  [1, 2].each { |number| expect_copy_kept(member(number)) }
 end
 
 Lab::Scenario.define 'outage-of-two-components', 'power fails while two sides are Primary: an operator chooses one' do

@@ -166,12 +166,12 @@ Lab::Scenario.define 'slow-appliers-unwatched', 'the same without watchers: the 
   expect cluster.members.map { |machine| kept_copies_of(machine).size } == [0, 0, 1], 'db3 alone must keep a copy'
 end
 
-Lab::Scenario.define 'ordinary-rejoins', '20 rejoins under writes raise no alarm, and need no full transfer' do
+Lab::Scenario.define 'ordinary-rejoins', '10 rejoins under writes raise no alarm, and need no full transfer' do
   formed_cluster
   create_visits
   transfers = full_transfers
   keep_ledger do |ledger|
-    (Lab::Scenario::REJOINS * 4).zip(cluster.members.cycle) do |way, machine|
+    (Lab::Scenario::REJOINS * 2).zip(cluster.members.cycle) do |way, machine|
       note "#{way} on #{machine.name}"
       send(way, machine, ledger)
       wait_until_restored

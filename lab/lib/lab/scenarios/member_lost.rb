@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 # One member goes, or comes back as another one, while the cluster lives.
-
 module Lab
   # What these have in common.
   class Scenario
@@ -44,57 +43,38 @@ module Lab
       cluster.status['members'].find { |seen| seen['certname'] == machine.certname }['role']
     end
   end
-end
 
-Lab::Scenario.define 'member-returns', 'after a power cut, without a position, with a new disk, after a cut transfer' do
-  manual_runs
-  with_ledger do |ledger|
-    joiner = member(3)
-    cut(joiner)
-    expect_joined(joiner, ledger)
-    stop_database(joiner)
-    joiner.run('rm', '/var/lib/mysql/grastate.dat')
-    expect_joined(joiner, ledger)
-    role = reinstall(joiner)
-    run_agent_into_transfer(joiner) { cut(joiner) }
-    expect_joined(joiner, ledger)
-    expect role_of(joiner) == role, "its role was #{role} and is #{role_of(joiner)}"
-    expect_ok run_together
-    expect_second_run_changes_nothing
-  end
-end
-
-Lab::Scenario.define 'transfer-interrupted-in-outage', 'all lose power during a transfer: one with data starts' do
-  manual_runs
-  with_ledger do |ledger|
-    joiner = member(3)
-    reinstall(joiner)
-    run_agent_into_transfer(joiner) { cut(*cluster.members) }
-    boot(*cluster.members)
-    expect_back(ledger, restarts: 0..1)
-  end
-end
-
-Lab::Scenario.define 'two-agents-at-once', 'a second agent on a member is refused, or fails, and starts nothing' do
-  manual_runs
-  with_ledger do |ledger|
-    stop_one_after_another(ledger)
-    boot(member(1))
-    seconds = []
-    declare('member_parameters' => { 'wait' => Lab::Scenario::SHORT_WAIT })
-    first = run_agent(member(1)) do |line|
-      next unless line.include?('Applying configuration') && seconds.empty?
-
-      seconds << Thread.new { Lab::AgentRun.new(member(1)).call }
-      seconds << Thread.new { Lab::AgentRun.new(member(1), '--agent_catalog_run_lockfile=/run/another.lock').call }
+  Scenario.table 'member-lost', 'a member goes, or comes back as another one' do
+    setup do
+      manual_runs
+      run_rows { formed_cluster }
     end
-    refused, beside = keep(seconds.map(&:value))
-    declare
-    expect_ok first
-    expect refused.code == 1 && refused.output.include?('already in progress'),
-           "the second agent ended with #{refused.code} (#{refused.meaning})"
-    expect [4, 6].include?(beside.code), "one beside it ended with #{beside.code} (#{beside.meaning})"
-    boot(member(2), member(3))
-    expect_back(ledger, restarts: 1..1)
+
+    row 'returns', 'after a power cut, without a position, with a new disk, after a cut transfer' do
+      keep_ledger do |ledger|
+        joiner = member(3)
+        cut(joiner)
+        expect_joined(joiner, ledger)
+        stop_database(joiner)
+        joiner.run('rm', '/var/lib/mysql/grastate.dat')
+        expect_joined(joiner, ledger)
+        role = reinstall(joiner)
+        run_agent_into_transfer(joiner) { cut(joiner) }
+        expect_joined(joiner, ledger)
+        expect role_of(joiner) == role, "its role was #{role} and is #{role_of(joiner)}"
+        expect_ok run_together
+        expect_second_run_changes_nothing
+      end
+    end
+
+    row 'outage-in-transfer', 'all lose power during a transfer: one with data starts' do
+      keep_ledger do |ledger|
+        joiner = member(3)
+        reinstall(joiner)
+        run_agent_into_transfer(joiner) { cut(*cluster.members) }
+        boot(*cluster.members)
+        expect_back(ledger, restarts: 0..1)
+      end
+    end
   end
 end

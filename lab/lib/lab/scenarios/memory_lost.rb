@@ -95,29 +95,6 @@ Lab::Scenario.define 'store-lost-in-outage', 'the store is lost, its witness is 
   end
 end
 
-Lab::Scenario.define 'excluded-address-lost',
-                     'an excluded member runs, and its address was lost with the store: no second cluster starts' do
-  manual_runs
-  with_ledger do |ledger|
-    others = [member(1), member(2)]
-    ledger.wait_for_rows(Lab::Scenario::ROWS)
-    others.each { |machine| stop_database(machine) }
-    member(3).run('puppet', 'agent', '--disable')
-    with_orchestrator_stopped { |host| host.run('sh', '-c', "rm -f #{Lab::Scenario::STORE} #{Lab::Scenario::STORE}-*") }
-    short = { 'wait' => Lab::Scenario::SHORT_WAIT }
-    run_as_declared(others, short)
-    decide('exclude', member(3), '--yes', losing: /nothing is known about db3/)
-    said = Array.new(2) { run_as_declared(others, short) }.flatten.map(&:output).join
-    states = cluster.members.map { |machine| component(machine) }
-    expect states == [nil, nil, 'Primary'], "the members are #{states}, where only db3 may be Primary"
-    expect said.include?('db3.lab.test answers on port 4567'), "nobody sees db3: #{said.lines.grep(/waiting/).join}"
-    member(3).run('puppet', 'agent', '--enable')
-    run_as_declared(cluster.members, {})
-    run_until_settled
-  end
-  expect_whole
-end
-
 Lab::Scenario.define 'memory-lost-in-outage', 'store and witness are lost: no birth, no grant before all reported' do
   manual_runs
   with_ledger do |ledger|

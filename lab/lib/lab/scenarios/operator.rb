@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 # Members, or the newest data, that never come back: what the cluster says, and what an operator's word does.
-
 module Lab
   # What the parts of it have in common.
   class Scenario
@@ -55,6 +54,87 @@ module Lab
       expect decision.values_at('decision', 'member') == [command, machine.certname], "what is kept of it: #{decision}"
     end
   end
+
+  Scenario.table 'excluded', 'an excluded member comes back, or has never stopped' do
+    setup do
+      manual_runs
+      run_rows { formed_cluster }
+    end
+
+    row 'is-the-last', 'an excluded one joins without a run, and the others go: it is what is left of the cluster' do
+      keep_ledger do |ledger|
+        ledger.wait_for_rows(20)
+        cut(*cluster.members)
+        boot(member(1), member(2))
+        decide('exclude', member(3), '--yes', losing: /if it still runs, there will be two clusters/)
+        expect_ok keep(cluster.run([member(1), member(2)]))
+        boot(member(3))
+        wait_until_whole
+        stop_one_after_another(ledger, [member(1), member(2)])
+        ledger.wait_for_rows(Scenario::ROWS)
+        boot(member(1), member(2))
+        expect_back(ledger, restarts: 1..1)
+      end
+    end
+
+    row 'is-unheard', 'an excluded one joins by itself, and power goes before anybody is heard: it is waited for' do
+      cut(*cluster.members)
+      boot(member(1), member(2))
+      decide('exclude', member(3), '--yes', losing: /(is|are) lost/)
+      expect_ok keep(cluster.run([member(1), member(2)]))
+      boot(member(3))
+      wait_until_whole
+      cut(*cluster.members)
+      boot(member(1), member(2))
+      expect_waiting_for(run_in_vain(member(1), member(2)), '1 more member(s)')
+      boot(member(3))
+      expect_ok run_together
+      run_until_settled
+      expect_whole(restarts: 1..2)
+    end
+
+    row 'has-other-rows',
+        'an excluded one has a row that the others never got, and joins by itself: its run removes it' do
+      go_on_without_rows_of(member(3), 1)
+      keep_ledger([member(1), member(2)]) { |ledger| ledger.wait_for_rows(Scenario::ROWS) }
+      boot(member(3))
+      wait_until_whole
+      note "db3 got what it lacked by #{transfers_of(member(3)).join(' and ')}"
+      expect rows_of_its_own == [0, 0, 1], "the members have #{rows_of_its_own} rows, not one on db3 alone"
+      run_until_settled
+      expect_whole(restarts: 1..1)
+      expect rows_of_its_own == [0, 0, 0], "the members have #{rows_of_its_own} rows that the others never got"
+    end
+
+    row 'is-ahead', 'an excluded one comes back with more than the others have by then: it takes theirs' do
+      go_on_without_rows_of(member(3), 60)
+      boot(member(3))
+      run_until_settled
+      expect_whole(restarts: 1..1)
+      expect rows_of_its_own == [0, 0, 0], "the members have #{rows_of_its_own} rows that the others never got"
+    end
+
+    row 'address-lost', 'an excluded member runs, and its address was lost with the store: no second cluster starts' do
+      keep_ledger do |ledger|
+        others = [member(1), member(2)]
+        ledger.wait_for_rows(Scenario::ROWS)
+        others.each { |machine| stop_database(machine) }
+        member(3).run('puppet', 'agent', '--disable')
+        with_orchestrator_stopped { |host| host.run('sh', '-c', "rm -f #{Scenario::STORE} #{Scenario::STORE}-*") }
+        short = { 'wait' => Scenario::SHORT_WAIT }
+        run_as_declared(others, short)
+        decide('exclude', member(3), '--yes', losing: /nothing is known about db3/)
+        said = Array.new(2) { run_as_declared(others, short) }.flatten.map(&:output).join
+        states = cluster.members.map { |machine| component(machine) }
+        expect states == [nil, nil, 'Primary'], "the members are #{states}, where only db3 may be Primary"
+        expect said.include?('db3.lab.test answers on port 4567'), "nobody sees db3: #{said.lines.grep(/waiting/).join}"
+        member(3).run('puppet', 'agent', '--enable')
+        run_as_declared(cluster.members, {})
+        run_until_settled
+      end
+      expect_whole
+    end
+  end
 end
 
 Lab::Scenario.define 'outage-one-never-returns',
@@ -73,69 +153,6 @@ Lab::Scenario.define 'outage-one-never-returns',
     expect_ok run_together
     expect_whole(restarts: 1..1)
   end
-end
-
-Lab::Scenario.define 'excluded-is-the-last',
-                     'an excluded one joins without a run, and the others go: it is what is left of the cluster' do
-  manual_runs
-  with_ledger do |ledger|
-    ledger.wait_for_rows(20)
-    cut(*cluster.members)
-    boot(member(1), member(2))
-    decide('exclude', member(3), '--yes', losing: /if it still runs, there will be two clusters/)
-    expect_ok keep(cluster.run([member(1), member(2)]))
-    boot(member(3))
-    wait_until_whole
-    stop_one_after_another(ledger, [member(1), member(2)])
-    ledger.wait_for_rows(Lab::Scenario::ROWS)
-    boot(member(1), member(2))
-    expect_back(ledger, restarts: 1..1)
-  end
-end
-
-Lab::Scenario.define 'excluded-is-unheard',
-                     'an excluded one joins by itself, and power goes before anybody is heard: it is waited for' do
-  manual_runs
-  formed_cluster
-  cut(*cluster.members)
-  boot(member(1), member(2))
-  decide('exclude', member(3), '--yes', losing: /(is|are) lost/)
-  expect_ok keep(cluster.run([member(1), member(2)]))
-  boot(member(3))
-  wait_until_whole
-  cut(*cluster.members)
-  boot(member(1), member(2))
-  expect_waiting_for(run_in_vain(member(1), member(2)), '1 more member(s)')
-  boot(member(3))
-  expect_ok run_together
-  run_until_settled
-  expect_whole(restarts: 1..2)
-end
-
-Lab::Scenario.define 'excluded-has-other-rows',
-                     'an excluded one has a row that the others never got, and joins by itself: its run removes it' do
-  manual_runs
-  formed_cluster
-  go_on_without_rows_of(member(3), 1)
-  keep_ledger([member(1), member(2)]) { |ledger| ledger.wait_for_rows(Lab::Scenario::ROWS) }
-  boot(member(3))
-  wait_until_whole
-  note "db3 got what it lacked by #{transfers_of(member(3)).join(' and ')}"
-  expect rows_of_its_own == [0, 0, 1], "the members have #{rows_of_its_own} rows, not one on db3 alone"
-  run_until_settled
-  expect_whole(restarts: 1..1)
-  expect rows_of_its_own == [0, 0, 0], "the members have #{rows_of_its_own} rows that the others never got"
-end
-
-Lab::Scenario.define 'excluded-is-ahead',
-                     'an excluded one comes back with more than the others have by then: it takes theirs' do
-  manual_runs
-  formed_cluster
-  go_on_without_rows_of(member(3), 60)
-  boot(member(3))
-  run_until_settled
-  expect_whole(restarts: 1..1)
-  expect rows_of_its_own == [0, 0, 0], "the members have #{rows_of_its_own} rows that the others never got"
 end
 
 Lab::Scenario.define 'outage-disk-lost',
@@ -163,25 +180,4 @@ Lab::Scenario.define 'outage-disk-lost',
   tables = Lab::Status.query(member(2),
                              'SELECT table_name FROM information_schema.tables WHERE table_schema = "lab"').to_s
   expect tables.include?('kept') && !tables.include?('lost'), "db2 has the tables #{tables.split}"
-end
-
-Lab::Scenario.define 'other-data', 'a node with data of its own does not join, and keeps it' do
-  manual_runs
-  formed_cluster
-  cluster.renew([member(3).name], installed: true)
-  @bootstraps = self.class.bootstraps(cluster.members) # without those that the lost disk told of
-  machine = member(3)
-  machine.run('bash', '-c',
-              'mkdir -p /var/lib/galera-member && touch /var/lib/galera-member/released; systemctl start mariadb')
-  machine.run('mariadb', '--execute',
-              'CREATE DATABASE mine; CREATE TABLE mine.own (id INT PRIMARY KEY); INSERT INTO mine.own VALUES (1)')
-  machine.run('systemctl', 'stop', 'mariadb')
-  run = run_in_vain(machine).first
-  said = run.output.lines.grep(/waiting for/).join
-  expect said.include?('it has data that was never in a cluster'), "db3 says: #{said}"
-  expect Dir.exist?(File.join(machine.disk, 'var/lib/mysql/mine')), 'its data is gone'
-  expect Lab::Status.wsrep(machine).nil?, 'it joined'
-  machine.run('bash', '-c', 'mv /var/lib/mysql /var/lib/mysql.old && mariadb-install-db --user=mysql >/dev/null')
-  expect_ok run_agent(machine)
-  expect_whole
 end

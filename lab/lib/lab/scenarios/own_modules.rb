@@ -98,20 +98,3 @@ ensure
   declare
   server.apply_own_catalog
 end
-
-Lab::Scenario.define 'generate-types', 'puppet generate types and catalogs, on a server without the native library' do
-  manual_runs
-  sources = Dir.glob(File.join(Lab::Settings.project_dir, 'lib/puppet/type/*.rb'))
-  begin
-    server.machine.run('rm', '-r', server.environment.path('modules/galera/lib/puppet_x/galera/native'))
-    said = server.machine.run('puppet', 'generate', 'types', '--environment', 'production')
-    missing = sources.map { |file| server.environment.path(".resource_types/#{File.basename(file, '.rb')}.pp") }
-                     .reject { |file| server.machine.try('test', '-s', file).ok? }
-    expect missing.empty?, "not generated: #{missing.join(', ')}: #{said}"
-    fresh_cluster('member_parameters' => { 'wait' => 10 })
-    expect_only_host_failed run_agent(member(1)), saying: /plan_engine\.so/, applied: '50-galera.conf'
-  ensure
-    server.machine.run('rm', '-rf', server.environment.path('.resource_types'))
-    server.reinstall_module(Lab::Release.find)
-  end
-end

@@ -24,11 +24,11 @@ module Lab
 
     private
 
-    # Before its first run.
-    def give_own_settings(machine)
+    # Before its first run. `values`: the rest of the member's own data.
+    def give_own_settings(machine, values = {})
       file = "#{machine.platform.confdir}/puppet.conf"
       machine.write(file, File.read(File.join(machine.disk, file)) + OWN_PUPPET_SETTINGS)
-      server.environment.write_node(machine.certname, 'extra_settings' => OWN_DATABASE_SETTINGS)
+      server.environment.write_node(machine.certname, values.merge('extra_settings' => OWN_DATABASE_SETTINGS))
     end
 
     def expect_own_settings(machine)

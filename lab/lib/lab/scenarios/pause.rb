@@ -42,15 +42,3 @@ Lab::Scenario.define 'pause', 'a paused cluster is left alone, and catches up wh
     expect_back_by_itself(ledger, restarts: 1..1)
   end
 end
-
-Lab::Scenario.define 'pause-with-arbitrator', 'a stopped arbitrator stays stopped until the pause ends' do
-  fresh_cluster
-  server.environment.write_node(member(3).certname, 'arbitrator' => true)
-  2.times { expect_ok run_together }
-  planned('pause', '--yes', '--timeout', '2m')
-  member(3).run('systemctl', 'stop', 'garb')
-  expect_ok run_agent(member(3))
-  expect member(3).try('pgrep', '-x', 'garbd').out.empty?, 'garbd was started'
-  planned('resume', '--yes', '--timeout', '2m')
-  wait_for_arbitrator([member(1), member(2)])
-end

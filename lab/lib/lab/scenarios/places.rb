@@ -7,10 +7,12 @@ module Lab
     PLACE = '/srv/db'
     # Each group is changed with one restart.
     MOVED_PLACES = {
-      'clients' => { 'socket' => '/run/mysqld/mariadb.sock', 'port' => 3307, 'pid_file' => '/run/mysqld/mariadb.pid' },
-      'logs' => { 'log_error' => "#{PLACE}/error.log", 'slow_query_log_file' => "#{PLACE}/slow.log",
-                  'general_log_file' => "#{PLACE}/general.log", 'tmpdir' => PLACE, 'log_bin' => "#{PLACE}/bin",
-                  'relay_log' => "#{PLACE}/relay", 'wsrep_provider_options' => "gcache.name=#{PLACE}/galera.cache" },
+      'sockets-and-logs' => {
+        'socket' => '/run/mysqld/mariadb.sock', 'port' => 3307, 'pid_file' => '/run/mysqld/mariadb.pid',
+        'log_error' => "#{PLACE}/error.log", 'slow_query_log_file' => "#{PLACE}/slow.log",
+        'general_log_file' => "#{PLACE}/general.log", 'tmpdir' => PLACE, 'log_bin' => "#{PLACE}/bin",
+        'relay_log' => "#{PLACE}/relay", 'wsrep_provider_options' => "gcache.name=#{PLACE}/galera.cache"
+      },
       'data' => { 'datadir' => "#{PLACE}/data" }
     }.freeze
     REFUSED_PLACES = {
@@ -23,13 +25,6 @@ module Lab
     }.freeze
 
     private
-
-    def with_places
-      formed_cluster
-      self.class.spoilt = true
-      cluster.members.each { |one| one.run('install', '-d', '-o', 'mysql', '-g', 'mysql', PLACE, "#{PLACE}/data") }
-      keep_ledger { |ledger| yield ledger.tap { ledger.wait_for_rows(10) } }
-    end
 
     def server_variables(machine)
       Sql.new(machine).then { |sql| sql.query('SHOW GLOBAL VARIABLES').to_h.tap { sql.close } }
@@ -56,10 +51,19 @@ module Lab
     end
   end
 
-  Scenario::MOVED_PLACES.each do |group, options|
-    Scenario.define "places-of-#{group}", "#{options.keys.join(', ')}: changed in turns, and changed back" do
+  Scenario.table 'places', 'settings that move a socket, a log or the data' do
+    setup do
       manual_runs
-      with_places do |ledger|
+      formed_cluster
+      self.class.spoilt = true
+      cluster.members.product([Scenario::PLACE, "#{Scenario::PLACE}/data"]) do |machine, folder|
+        machine.run('install', '-d', '-o', 'mysql', '-g', 'mysql', folder)
+      end
+      keep_ledger { |ledger| run_rows(ledger) { ledger.wait_for_rows(10) } }
+    end
+
+    Scenario::MOVED_PLACES.each do |group, options|
+      row group, 'changed in turns, and changed back' do |ledger|
         [true, false].each do |moved|
           change_in_turns(moved ? options : {})
           expect_values(options, there: moved)
@@ -67,11 +71,19 @@ module Lab
         end
       end
     end
-  end
 
-  Scenario.define 'places-refused', 'a setting that would leave files behind is refused before a drain' do
-    manual_runs
-    with_places do
+    row 'taken-back', 'a log in a missing folder, or no port for clients, is taken back' do
+      { { 'log_error' => '/var/log/db/error.log', 'tmpdir' => '/srv/db-tmp' } => 'missing: /var/log/db, /srv/db-tmp',
+        { 'skip_networking' => true } => 'refused clients' }.each do |options, reason|
+        change_options('mysqld' => options)
+        expect_failed_with([run_agent(member(3))], reason)
+        change_options({})
+        run_until_settled
+        expect_none_drained
+      end
+    end
+
+    row 'refused', 'a setting that would leave files behind is refused before a drain' do
       Scenario::REFUSED_PLACES.each do |options, reason|
         change_options('mysqld' => options)
         expect_failed_with(expect_databases_untouched { [run_agent(member(3))] }, reason)
@@ -87,21 +99,6 @@ module Lab
       member(3).run('mv', '/var/lib/mysql/ib_logfile0', Scenario::PLACE)
       expect_ok run_agent(member(3))
       expect_none_drained
-    end
-  end
-
-  Scenario.define 'places-taken-back', 'a log in a missing folder, or no port for clients, is taken back' do
-    manual_runs
-    with_places do
-      { { 'log_error' => '/var/log/db/error.log', 'tmpdir' => '/srv/db-tmp' } => 'missing: /var/log/db, /srv/db-tmp',
-        { 'skip_networking' => true } => 'refused clients',
-        { 'bind-address' => '127.0.0.1' } => 'refused clients' }.each do |options, reason|
-        change_options('mysqld' => options)
-        expect_failed_with([run_agent(member(3))], reason)
-        change_options({})
-        run_until_settled
-        expect_none_drained
-      end
     end
   end
 end

@@ -36,26 +36,3 @@ module Lab
     end
   end
 end
-
-Lab::Scenario.define 'plan-mistake', 'the server refuses a catalog whose plan has a mistake, with file and line' do
-  manual_runs
-  formed_cluster
-  machine = member(1)
-  with_mistake_in_plan(machine) do
-    # Else an agent that gets no catalog applies the last one.
-    run = expect_databases_untouched { run_agent(machine, '--no-usecacheonfailure') }
-    expect run.code == 1, "the run ended with #{run.code} (#{run.meaning}), though its plan has a mistake"
-    expect run.output.match?(Lab::Scenario::TOLD), "the run does not quote the mistake: #{run.output}"
-
-    without_planctl do
-      note 'no planctl runs on the server: the member finds the mistake'
-      run = run_agent(machine, '--no-usecacheonfailure')
-      expect [4, 6].include?(run.code), "the run ended with #{run.code} (#{run.meaning}), not with failures"
-      expect run.output.match?(Lab::Scenario::TOLD), "the run does not quote the mistake: #{run.output}"
-      log = server.machine.run('cat', Lab::Scenario::SERVER_LOG)
-      expect log.include?('the plan shop::tier was not checked'), 'the log of the server does not say so'
-    end
-  end
-  expect_ok run_agent(machine)
-  expect_whole
-end

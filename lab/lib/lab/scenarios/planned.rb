@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 # Planned work: docs/planned-work.md to the letter, and the same with power cuts and members that die meanwhile.
-
 module Lab
   # What these have in common.
   class Scenario
@@ -120,6 +119,101 @@ module Lab
       false
     end
   end
+
+  Scenario.table 'planned-outages', 'members fail during planned work' do
+    setup { run_rows { formed_cluster } }
+
+    row 'restart-stops', 'a rolling restart ends at the member that does not come back' do
+      fault = "/etc/systemd/system/#{Settings::MARIADB_UNIT.delete_suffix('.service')}.service.d/fault.conf"
+      keep_ledger do |ledger|
+        member(1).write(fault, "[Service]\nExecStartPre=/bin/false\n")
+        member(1).run('systemctl', 'daemon-reload')
+        others = database_pids.values.drop(1)
+        shown = planned('restart', '--yes', exit_code: 2)
+        expect shown.match?(/db1\S+ has a database server that failed.*\n +next: /), "it names no next step: #{shown}"
+        ledger.wait_for_rows(5)
+        planned('restart', '--cancel', '--yes')
+
+        member(1).run('sh', '-c', "rm #{fault}; systemctl daemon-reload")
+        expect_ok run_agent(member(1))
+        await_end_of_work
+        expect database_pids.values.drop(1) == others, 'another member was restarted'
+      end
+    end
+
+    row 'in-maintenance', 'a member is in maintenance; a second one dies; then all lose power' do
+      keep_ledger(ledger: Workload.new(cluster.members)) do |workload|
+        out = member(3).certname
+        planned('maintenance', out, 'on', '--reason', 'new disks', '--yes')
+        refusal = planned('maintenance', member(2).certname, 'on', '--reason', 'x', '--yes', exit_code: 1)
+        expect refusal.include?('too few for the quorum'), "the refusal does not name the cause: #{refusal}"
+        workload.wait_for_rows(20)
+
+        cut(member(2))
+        await_status(/\A\S+ (down|blocked|degraded|unknown)/, /db2\S+ is silent.*\n +next: check that the machine runs/)
+        boot(member(2))
+        await_status(/: maintenance/)
+        workload.wait_for_rows(20)
+
+        cut(*cluster.members)
+        boot(member(1), member(2))
+        note 'the others recover while db3 is off: after a power cut, and after a shutdown, which takes a grant'
+        stop_one_after_another(workload, [member(1), member(2)])
+        boot(member(1), member(2))
+        workload.wait_for_rows(20)
+        await_status(/: maintenance/)
+        boot(member(3))
+        expect_to_stay_stopped(member(3)) { await_status(/: maintenance/) }
+
+        planned('maintenance', out, 'on', '--reason', 'nearly done', '--for', '3s', '--yes', '--timeout', '0')
+        await_end_of_work
+        expect_whole(restarts: 1..3)
+      end
+    end
+
+    row 'in-restart', 'in a rolling reboot a second member dies; in a restart all lose power' do
+      keep_ledger(ledger: Workload.new(cluster.members)) do |workload|
+        last = boot_ids([member(3)])
+        planned('restart', '--reboot', '--yes', '--timeout', '0')
+        await_power_off(member(1))
+        cut(member(2))
+        await_status(/a rolling reboot \S+ \S+ is at db1/, /db2\S+ is silent.*\n +next: /)
+        expect boot_ids([member(3)]) == last, 'db3 was rebooted while the others were away'
+        Firmware.on(cluster.members) { await_end_of_work }
+        expect boot_ids([member(3)]) != last, 'the rolling reboot did not continue'
+        workload.wait_for_rows(20)
+
+        planned('restart', '--yes', '--timeout', '0')
+        Shell.wait_until('db1 to stop', seconds: Scenario::PLANNED_SECONDS) { component(member(1)).nil? }
+        cut(*cluster.members)
+        boot(*cluster.members)
+        await_end_of_work
+        workload.wait_for_rows(20)
+        expect_whole(restarts: 0..2)
+      end
+    end
+
+    row 'in-stop', 'in a planned stop a member dies; in another one all lose power' do
+      keep_ledger(ledger: Workload.new(cluster.members)) do |workload|
+        workload.wait_for_rows(20)
+        planned('stop', '--yes', '--timeout', '0')
+        cut(member(2))
+        await_status(/is being stopped by \S+ db2\S+ has not stopped yet\n +next: switch db2/)
+        boot(member(2))
+        await_status(/: stopped/, /next: run 'puppet galera start/)
+        planned('start')
+        workload.wait_for_rows(20)
+
+        planned('stop', '--yes', '--timeout', '0')
+        cut(*cluster.members)
+        boot(*cluster.members)
+        await_status(/: stopped/)
+        planned('start')
+        workload.wait_for_rows(20)
+        expect_whole(restarts: 2..2)
+      end
+    end
+  end
 end
 
 Lab::Scenario.define 'how-to-planned-work', 'docs/planned-work.md to the letter, while the workload runs' do
@@ -163,98 +257,7 @@ ensure
   back_to_usual
 end
 
-Lab::Scenario.define 'maintenance-outages', 'a member is in maintenance; a second one dies; then all lose power' do
-  with_workload do |workload|
-    out = member(3).certname
-    planned('maintenance', out, 'on', '--reason', 'new disks', '--yes')
-    refusal = planned('maintenance', member(2).certname, 'on', '--reason', 'x', '--yes', exit_code: 1)
-    expect refusal.include?('too few for the quorum'), "the refusal does not name the cause: #{refusal}"
-    workload.wait_for_rows(20)
-
-    cut(member(2))
-    await_status(/\A\S+ (down|blocked|degraded|unknown)/, /db2\S+ is silent.*\n +next: check that the machine runs/)
-    boot(member(2))
-    await_status(/: maintenance/)
-    workload.wait_for_rows(20)
-
-    cut(*cluster.members)
-    boot(member(1), member(2))
-    note 'the others recover while db3 is off: after a power cut, and after a shutdown, which takes a grant'
-    stop_one_after_another(workload, [member(1), member(2)])
-    boot(member(1), member(2))
-    workload.wait_for_rows(20)
-    await_status(/: maintenance/)
-    boot(member(3))
-    expect_to_stay_stopped(member(3)) { await_status(/: maintenance/) }
-
-    planned('maintenance', out, 'on', '--reason', 'nearly done', '--for', '3s', '--yes', '--timeout', '0')
-    await_end_of_work
-    expect_whole(restarts: 1..3)
-  end
-end
-
-Lab::Scenario.define 'rolling-outages', 'in a rolling reboot a second member dies; in a restart all lose power' do
-  with_workload do |workload|
-    last = boot_ids([member(3)])
-    planned('restart', '--reboot', '--yes', '--timeout', '0')
-    await_power_off(member(1))
-    cut(member(2))
-    await_status(/a rolling reboot \S+ \S+ is at db1/, /db2\S+ is silent.*\n +next: /)
-    expect boot_ids([member(3)]) == last, 'db3 was rebooted while the others were away'
-    Lab::Firmware.on(cluster.members) { await_end_of_work }
-    expect boot_ids([member(3)]) != last, 'the rolling reboot did not continue'
-    workload.wait_for_rows(20)
-
-    planned('restart', '--yes', '--timeout', '0')
-    Lab::Shell.wait_until('db1 to stop', seconds: Lab::Scenario::PLANNED_SECONDS) { component(member(1)).nil? }
-    cut(*cluster.members)
-    boot(*cluster.members)
-    await_end_of_work
-    workload.wait_for_rows(20)
-    expect_whole(restarts: 0..2)
-  end
-end
-
-Lab::Scenario.define 'rolling-restart-stops', 'a rolling restart ends at the member that does not come back' do
-  fault = "/etc/systemd/system/#{Lab::Settings::MARIADB_UNIT.delete_suffix('.service')}.service.d/fault.conf"
-  with_ledger do |ledger|
-    member(1).write(fault, "[Service]\nExecStartPre=/bin/false\n")
-    member(1).run('systemctl', 'daemon-reload')
-    others = database_pids.values.drop(1)
-    shown = planned('restart', '--yes', exit_code: 2)
-    expect shown.match?(/db1\S+ has a database server that failed.*\n +next: /), "it names no next step: #{shown}"
-    ledger.wait_for_rows(5)
-    planned('restart', '--cancel', '--yes')
-
-    member(1).run('sh', '-c', "rm #{fault}; systemctl daemon-reload")
-    expect_ok run_agent(member(1))
-    await_end_of_work
-    expect database_pids.values.drop(1) == others, 'another member was restarted'
-  end
-end
-
-Lab::Scenario.define 'stop-outages', 'in a planned stop a member dies; in another one all lose power' do
-  with_workload do |workload|
-    workload.wait_for_rows(20)
-    planned('stop', '--yes', '--timeout', '0')
-    cut(member(2))
-    await_status(/is being stopped by \S+ db2\S+ has not stopped yet\n +next: switch db2/)
-    boot(member(2))
-    await_status(/: stopped/, /next: run 'puppet galera start/)
-    planned('start')
-    workload.wait_for_rows(20)
-
-    planned('stop', '--yes', '--timeout', '0')
-    cut(*cluster.members)
-    boot(*cluster.members)
-    await_status(/: stopped/)
-    planned('start')
-    workload.wait_for_rows(20)
-    expect_whole(restarts: 2..2)
-  end
-end
-
-Lab::Scenario.define 'planned-with-arbitrator', 'maintenance, a rolling restart and a stop with an arbitrator' do
+Lab::Scenario.define 'planned-with-arbitrator', 'a pause, a maintenance, a restart and a stop with an arbitrator' do
   fresh_cluster
   server.environment.write_node(member(3).certname, 'arbitrator' => true)
   data = [member(1), member(2)]
@@ -262,6 +265,14 @@ Lab::Scenario.define 'planned-with-arbitrator', 'maintenance, a rolling restart 
   2.times { expect_ok run_together }
   await_end_of_work
   keep_ledger(data) do |ledger|
+    planned('pause', '--yes', '--timeout', '2m')
+    member(3).run('systemctl', 'stop', 'garb')
+    expect_ok run_agent(member(3))
+    expect garbd.call.empty?, 'garbd was started during the pause'
+    planned('resume', '--yes', '--timeout', '2m')
+    wait_for_arbitrator(data)
+    await_end_of_work
+
     planned('maintenance', member(3).certname, 'on', '--reason', 'a move', '--yes')
     expect_ok run_agent(member(3))
     expect_component(2, *data)

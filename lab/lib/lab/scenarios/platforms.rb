@@ -49,9 +49,8 @@ module Lab
 end
 
 # One of them has settings of its own, as members have that were there before the module.
-# Debian 12 is the platform of most other scenarios, and `forky` has OpenVox 9.
-{ 'debian11' => 'Debian 11', 'debian13' => 'Debian 13', 'openvox' => 'OpenVox 8',
-  'el9-imitation' => 'Debian laid out as Enterprise Linux 9' }.each do |platform, name|
+# Debian 12 is the platform of most other scenarios, and `one-of-each` has the remaining ones.
+{ 'debian11' => 'Debian 11', 'debian13' => 'Debian 13' }.each do |platform, name|
   Lab::Scenario.define platform, "three members with #{name} form a cluster, run again, and recover from an outage" do
     manual_runs
     expect_formation_on('all' => platform) { give_own_settings(member(2)) }
@@ -88,10 +87,12 @@ Lab::Scenario.define 'one-of-each', 'members of five platforms form a cluster, r
   older = { 'db1' => 'debian12', 'db2' => 'el9-imitation' }
   newer = { 'db3' => 'debian13', 'db4' => 'openvox', 'db5' => 'openvox9' }
   expect_formation_on(older.merge(newer)) do
-    newer.each_key do |name|
-      server.environment.write_node(Lab::Settings.certname(name), 'member_kind' => 'galera::follower')
-    end
+    follower = { 'member_kind' => 'galera::follower' }
+    newer.each_key { |name| server.environment.write_node(Lab::Settings.certname(name), follower) }
+    give_own_settings(member(2))
+    give_own_settings(member(4), follower)
   end
+  [2, 4].each { |number| expect_own_settings(member(number)) }
   expect_rows_everywhere
   # An older member stops last, so it starts the cluster. upgrade-locked-out has the other order.
   keep_ledger { |ledger| expect_back_from_staggered_outage(ledger, cluster.members.reverse) }

@@ -83,17 +83,6 @@ module Lab
     end
   end
 
-  Scenario.define 'writer-stops-by-hand', 'systemctl restart and a reboot let short transactions finish' do
-    behind_proxies do
-      with_clients do
-        member(1).run('mariadb', '--execute', 'CREATE OR REPLACE TABLE pool.jobs (id INT PRIMARY KEY)')
-        expect_transaction_to_survive("restart #{Settings::MARIADB_UNIT}")
-        Firmware.on(cluster.members) { expect_transaction_to_survive('reboot') }
-        expect_stop_in_spite_of_long_work
-      end
-    end
-  end
-
   Scenario.define 'proxy-hosts', 'a proxy without health ports, one address with keepalived, and a full proxy' do
     behind_proxies do
       await_status(Scenario::HEALTHY_WITH_PROXIES)

@@ -49,7 +49,7 @@ ensure
   self.class.spoilt = true
 end
 
-Lab::Scenario.define 'transfer-without-stunnel', 'rsync is to encrypt and stunnel is missing: nothing is sent' do
+Lab::Scenario.define 'transfer-without-stunnel', 'rsync sends nothing, or clear text while sst_tls is false' do
   manual_runs
   formed_cluster
   self.class.spoilt = true
@@ -77,5 +77,14 @@ Lab::Scenario.define 'transfer-without-stunnel', 'rsync is to encrypt and stunne
   note 'with sst_tls => false it joins'
   change('member_parameters' => { 'sst_tls' => false })
   expect_ok [run_agent(member(1)), run_agent(member(2)), run_agent(member(3))]
+  expect_whole
+  expect row_on_the_wire { take_full_transfer(member(3)) }.positive?, 'the row was not seen without sst_tls'
+  expect member(3).run('journalctl', '-t', 'rsyncd').match?(/rsync to \S+ from \h+@/), 'no donor had to log in'
+
+  note 'the package can be installed, and sst_tls has its default again'
+  cluster.members.each { |machine| machine.run('rm', Lab::Scenario::APT_PIN) }
+  change({})
+  expect_databases_untouched { 2.times { expect_ok run_together } }
+  expect row_on_the_wire { take_full_transfer(member(3)) }.zero?, 'a row was seen on the wire'
   expect_whole
 end

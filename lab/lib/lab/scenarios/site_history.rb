@@ -82,43 +82,6 @@ module Lab
     declare
   end
 
-  Scenario.define 'transfer-site-files', "a transfer suits the site's files, and rebuilds bring a missing table" do
-    formed_cluster(Scenario::BY_BACKUP)
-    self.class.spoilt = true
-    cluster.members.each { |machine| SiteHistory.give_files(machine, SiteHistory::FOR_OWN_TOOLS) }
-    keep_ledger do |ledger|
-      expect_databases_untouched { expect_ok run_together }
-      stop_for_full_transfers(3)
-      wait_until_restored
-      ledger.wait_for_rows(Scenario::ROWS)
-    end
-    expect_site_files
-    expect_way_to_missing_table
-  ensure
-    declare
-  end
-
-  Scenario.define 'transfer-error', "the status quotes the donor's error, attempts slow down, and rsync is a way out" do
-    formed_cluster(Scenario::BY_BACKUP)
-    self.class.spoilt = true
-    keep_ledger do |ledger|
-      [1, 2].each do |number|
-        member(number).write('/etc/mysql/conf.d/site.cnf', "[sst]\ninno-backup-opts = --misspelt\n")
-      end
-      stop_for_full_transfers(3)
-      note await_status(/on the donor db\d\S+: .*unknown option '--misspelt'/, /attempts are now \d+ s apart/)
-      await_journal(member(3), Settings::MARIADB_UNIT, /the next attempt waits/)
-      change(Scenario::BY_BACKUP.merge('member_parameters' => { 'wsrep_sst_method' => 'rsync', 'wait' => 10 }))
-      run_on(cluster.members)
-      wait_until_restored
-      ledger.wait_for_rows(Scenario::ROWS)
-      Shell.wait_until('all to use rsync', seconds: 300, every: 2) do
-        cluster.members.all? { |machine| machine.try('mariadb', '-e', 'SELECT @@wsrep_sst_method').out['rsync'] }
-      end
-      await_end_of_work
-    end
-  end
-
   Scenario.define 'setting-reaches-appliers', 'after innodb_strict_mode = 0, all members create a wide table' do
     formed_cluster(Scenario::BY_BACKUP)
     self.class.spoilt = true

@@ -3,7 +3,6 @@
 require_relative '../machines/slow_disk'
 
 # Work that takes as long as with a large database: 300 MB of changed pages, on a disk that is slowed down.
-
 module Lab
   # What these have in common.
   class Scenario
@@ -21,13 +20,19 @@ module Lab
       end
       as_root(member(1), 'CREATE OR REPLACE DATABASE wide; USE wide; ' \
                          "CREATE TABLE pages (id INT PRIMARY KEY, n INT, filler VARBINARY(7000)); #{inserts.join}")
-      cluster.members.each { |machine| flush_pages(machine) }
-      as_root(member(1), 'SET binlog_row_image = MINIMAL; UPDATE wide.pages SET n = 1')
-      expect_wide_rows
-      cluster.members.each { |machine| as_root(machine, 'FLUSH LOCAL ENGINE LOGS') }
+      @page_changes = 0
       yield
       expect_wide_rows
       as_root(member(1), 'DROP DATABASE wide')
+    end
+
+    # Afterwards each page is changed in memory and in the redo log, and not yet on the disk.
+    def change_all_pages
+      cluster.members.each { |machine| flush_pages(machine) }
+      as_root(member(1), 'SET binlog_row_image = MINIMAL; UPDATE wide.pages SET n = n + 1')
+      @page_changes += 1
+      expect_wide_rows
+      cluster.members.each { |machine| as_root(machine, 'FLUSH LOCAL ENGINE LOGS') }
     end
 
     def flush_pages(machine)
@@ -40,7 +45,8 @@ module Lab
 
     def expect_wide_rows
       sums = cluster.members.map { |one| as_root(one, 'SET wsrep_sync_wait = 1; SELECT SUM(n) FROM wide.pages').to_i }
-      expect sums.all?(WIDE_ROWS), "the members have #{sums} of #{WIDE_ROWS} changed rows"
+      wanted = WIDE_ROWS * @page_changes
+      expect sums.all?(wanted), "the members have #{sums} of #{wanted} changes"
     end
 
     def await_recovery(machine)
@@ -67,116 +73,96 @@ module Lab
       end
     end
   end
-end
 
-Lab::Scenario.define 'slow-recovery-and-shutdown', 'two crash recoveries and a shutdown of 10 minutes are not killed' do
-  cluster_with_wide_table do
-    at_boot, by_agent, stopping = cluster.members
-    by_agent.run('systemctl', 'disable', Lab::Settings::MARIADB_UNIT)
-    by_agent.sync
-    limit_service(stopping, 'TimeoutStopSec=60')
-    self.class.spoilt = true
-    clean_stops = server_journal(stopping).scan('mariadbd: Shutdown complete').size
-    Lab::SlowDisk.during(cluster.members, **Lab::Scenario::SLOW_SERVER) do
-      galera('restart', Lab::Settings::CLUSTER, stopping.certname, '--yes', '--timeout', '0')
-      pids = { stopping => await_shutdown(stopping) }
-      cut(at_boot, by_agent)
-      boot(at_boot, by_agent)
-      [at_boot, by_agent].each { |machine| pids[machine] = await_recovery(machine) }
-      began = Lab::Shell.now
-      expect_to_continue(pids, 90)
+  Scenario.table 'slow-disks', 'a transfer, a crash recovery or a shutdown is slow, or hangs' do
+    setup { cluster_with_wide_table { run_rows { change_all_pages } } }
 
-      note 'the agent run that waits for a recovery is killed, with all processes of its unit'
-      by_agent.run('systemctl', 'kill', '--signal=KILL', 'galera-agent-run')
-      expect_to_continue(pids, 60)
-      note await_status(/db1\S* is busy with its crash recovery/, /db2\S* is busy with its crash recovery/,
-                        /db3\S* is busy with its shutdown/, /pages left, which take about/, /MB and \d+ min left/)
-      expect_to_continue(pids, began + Lab::Scenario::SLOW_SECONDS - Lab::Shell.now)
-      note await_status(/is busy with its shutdown/)
-    end
-    note 'the disks are fast again'
-    wait_until_restored
-    note 'the cluster is back'
-    expect server_journal(stopping).scan('mariadbd: Shutdown complete').size > clean_stops, 'the shutdown was not clean'
-    await_end_of_work
-    expect_whole(restarts: 0..1)
-  end
-end
-
-Lab::Scenario.define 'slow-recovery-held', 'a hold lets a crash recovery finish, and no server starts after it' do
-  cluster_with_wide_table do
-    machine = member(3)
-    starts = server_starts([machine])
-    Lab::SlowDisk.during([machine], **Lab::Scenario::SLOW_SERVER) do
-      signal_database(machine, 'KILL')
-      pid = await_recovery(machine)
-      galera('maintenance', Lab::Settings::CLUSTER, machine.certname, 'on', '--reason', 'x', '--yes', '--timeout', '0')
-      Lab::Shell.wait_until('the hold', seconds: Lab::Scenario::REPAIR_SECONDS) do
-        !File.exist?(File.join(machine.disk, 'var/lib/galera-member/released'))
+    row 'transfer', 'the status shows the progress of a state transfer, and an estimate' do
+      SlowDisk.during([member(1), member(2)], program: 'rsync', bytes_per_second: 1_000_000) do
+        galera('rebuild', Settings::CLUSTER, member(3).certname, '--discard', '--yes', '--timeout', '0')
+        note await_status(/db3\S* is busy with its state transfer/, /about \d+ MB and \d+ (s|min) left/)
       end
-      expect_to_continue({ machine => pid }, 30)
-      note 'the agent run is killed, so only the start script can keep the hold'
-      machine.run('systemctl', 'kill', '--signal=KILL', 'galera-agent-run')
+      await_end_of_work
+      expect_whole
     end
-    await_status(/\A\S+ maintenance/, /^\s*db3.*galera::host\s+maintenance/)
-    expect server_starts([machine]) == starts, 'the held member has started its server'
-    planned('maintenance', machine.certname, 'off', '--yes')
-    expect_whole
-  end
-end
 
-Lab::Scenario.define 'hung-recovery-and-shutdown', 'the status names both, and its advice brings the members back' do
-  cluster_with_wide_table do
-    _, recovering, stopping = cluster.members
-    Lab::SlowDisk.during([recovering, stopping], **Lab::Scenario::SLOW_SERVER) do
-      signal_database(recovering, 'KILL')
-      recovering.run('kill', '-STOP', await_recovery(recovering))
-      Lab::Shell.wait_until('a component of two', seconds: Lab::Scenario::NOTICED_SECONDS) do
-        Lab::Status.wsrep(member(1))&.fetch('wsrep_cluster_size').to_i == 2
+    row 'recovery-held', 'a hold lets a crash recovery finish, and no server starts after it' do
+      machine = member(3)
+      starts = server_starts([machine])
+      SlowDisk.during([machine], **Scenario::SLOW_SERVER) do
+        signal_database(machine, 'KILL')
+        pid = await_recovery(machine)
+        galera('maintenance', Settings::CLUSTER, machine.certname, 'on', '--reason', 'x', '--yes', '--timeout', '0')
+        Shell.wait_until('the hold', seconds: Scenario::REPAIR_SECONDS) do
+          !File.exist?(File.join(machine.disk, 'var/lib/galera-member/released'))
+        end
+        expect_to_continue({ machine => pid }, 30)
+        note 'the agent run is killed, so only the start script can keep the hold'
+        machine.run('systemctl', 'kill', '--signal=KILL', 'galera-agent-run')
       end
-      stopping.run('systemctl', 'stop', '--no-block', Lab::Settings::MARIADB_UNIT)
-      pid = await_shutdown(stopping)
-      expect_to_continue({ stopping => pid }, 15)
-      stopping.run('kill', '-STOP', pid)
+      await_status(/\A\S+ maintenance/, /^\s*db3.*galera::host\s+maintenance/)
+      expect server_starts([machine]) == starts, 'the held member has started its server'
+      planned('maintenance', machine.certname, 'off', '--yes')
+      expect_whole
     end
-    sleep 120 # no hang is reported earlier
-    status = await_status(/db2\S* makes no progress with its crash/, /db3\S* makes no progress with its shutdown/)
-    note status
-    [recovering, stopping].each do |machine|
-      machine.run(*status[/#{machine.name}\S* makes no progress.*?'(kill -9 \d+)'/m, 1].split)
-    end
-    wait_until_restored
-    expect_whole
-  end
-end
 
-Lab::Scenario.define 'slow-transfer', 'the status shows the progress of a state transfer, and an estimate' do
-  cluster_with_wide_table do
-    Lab::SlowDisk.during([member(1), member(2)], program: 'rsync', bytes_per_second: 1_000_000) do
-      galera('rebuild', Lab::Settings::CLUSTER, member(3).certname, '--discard', '--yes', '--timeout', '0')
-      note await_status(/db3\S* is busy with its state transfer/, /about \d+ MB and \d+ (s|min) left/)
+    row 'hung', 'the status names a hung recovery and shutdown, and its advice brings the members back' do
+      _, recovering, stopping = cluster.members
+      SlowDisk.during([recovering, stopping], **Scenario::SLOW_SERVER) do
+        signal_database(recovering, 'KILL')
+        recovering.run('kill', '-STOP', await_recovery(recovering))
+        Shell.wait_until('a component of two', seconds: Scenario::NOTICED_SECONDS) do
+          Status.wsrep(member(1))&.fetch('wsrep_cluster_size').to_i == 2
+        end
+        stopping.run('systemctl', 'stop', '--no-block', Settings::MARIADB_UNIT)
+        pid = await_shutdown(stopping)
+        expect_to_continue({ stopping => pid }, 15)
+        stopping.run('kill', '-STOP', pid)
+      end
+      sleep 120 # no hang is reported earlier
+      status = await_status(/db2\S* makes no progress with its crash/, /db3\S* makes no progress with its shutdown/)
+      note status
+      [recovering, stopping].each do |machine|
+        machine.run(*status[/#{machine.name}\S* makes no progress.*?'(kill -9 \d+)'/m, 1].split)
+      end
+      wait_until_restored
+      expect_whole
     end
-    await_end_of_work
-    expect_whole
   end
-end
 
-Lab::Scenario.define 'hung-watcher-killed', 'systemd replaces a watcher that is killed while its sync hangs' do
-  formed_cluster(Lab::Scenario::WATCHED)
-  machine = member(1)
-  main_pid = -> { machine.run('systemctl', 'show', '--value', '--property=MainPID', 'galera-watch').to_i }
-  waiting = -> { machine.try('pgrep', '--exact', '--runstates', 'D', '--older', '3', 'galera-watch').out.split }
-  await_status(/\A\S+ healthy/)
-  Lab::SlowDisk.during([machine], program: 'galera-watch', bytes_per_second: 1) do
-    Lab::Shell.wait_until("the watcher's sync to hang", seconds: 30, every: 1) do
-      as_root(member(2), 'FLUSH PRIVILEGES') # reaches the gcache, and needs no table that the watcher would record
-      waiting.call.any?
+  Scenario.define 'slow-recovery-and-shutdown', 'two crash recoveries and a shutdown of 10 minutes are not killed' do
+    cluster_with_wide_table do
+      change_all_pages
+      at_boot, by_agent, stopping = cluster.members
+      by_agent.run('systemctl', 'disable', Settings::MARIADB_UNIT)
+      by_agent.sync
+      limit_service(stopping, 'TimeoutStopSec=60')
+      self.class.spoilt = true
+      clean_stops = server_journal(stopping).scan('mariadbd: Shutdown complete').size
+      SlowDisk.during(cluster.members, **Scenario::SLOW_SERVER) do
+        galera('restart', Settings::CLUSTER, stopping.certname, '--yes', '--timeout', '0')
+        pids = { stopping => await_shutdown(stopping) }
+        cut(at_boot, by_agent)
+        boot(at_boot, by_agent)
+        [at_boot, by_agent].each { |machine| pids[machine] = await_recovery(machine) }
+        began = Shell.now
+        expect_to_continue(pids, 90)
+
+        note 'the agent run that waits for a recovery is killed, with all processes of its unit'
+        by_agent.run('systemctl', 'kill', '--signal=KILL', 'galera-agent-run')
+        expect_to_continue(pids, 60)
+        note await_status(/db1\S* is busy with its crash recovery/, /db2\S* is busy with its crash recovery/,
+                          /db3\S* is busy with its shutdown/, /pages left, which take about/, /MB and \d+ min left/)
+        expect_to_continue(pids, began + Scenario::SLOW_SECONDS - Shell.now)
+        note await_status(/is busy with its shutdown/)
+      end
+      note 'the disks are fast again'
+      wait_until_restored
+      note 'the cluster is back'
+      expect server_journal(stopping).scan('mariadbd: Shutdown complete').size > clean_stops,
+             'the shutdown was not clean'
+      await_end_of_work
+      expect_whole(restarts: 0..1)
     end
-    hung = waiting.call
-    killed = main_pid.call
-    machine.run('kill', '-KILL', killed.to_s)
-    Lab::Shell.wait_until('a new watcher', seconds: 30, every: 1) { ![0, killed].include?(main_pid.call) }
-    expect waiting.call.intersect?(hung), 'the sync has ended, so the new watcher shows nothing'
   end
-  await_status(/\A\S+ healthy/)
 end

@@ -20,10 +20,28 @@ module Lab
       missing = saying.reject { |text| asked.out.include?(text) }
       expect missing.empty?, "puppet galera status does not say #{missing.inspect}: #{asked.out}"
     end
+
+    # While the member's run waits, one more agent starts with the same lock, and one with another.
+    def expect_further_agents_to_fail(machine)
+      further = []
+      declare('member_parameters' => { 'wait' => SHORT_WAIT })
+      first = run_agent(machine) do |line|
+        next unless line.include?('Applying configuration') && further.empty?
+
+        further << Thread.new { AgentRun.new(machine).call }
+        further << Thread.new { AgentRun.new(machine, '--agent_catalog_run_lockfile=/run/another.lock').call }
+      end
+      refused, beside = keep(further.map(&:value))
+      declare
+      expect_ok first
+      expect refused.code == 1 && refused.output.include?('already in progress'),
+             "the second agent ended with #{refused.code} (#{refused.meaning})"
+      expect [4, 6].include?(beside.code), "one beside it ended with #{beside.code} (#{beside.meaning})"
+    end
   end
 end
 
-Lab::Scenario.define 'status-of-stopped-members', 'no cluster is called healthy whose members are stopped or silent' do
+Lab::Scenario.define 'status-of-stopped-members', 'in an outage the status is true, and a second agent is refused' do
   manual_runs
   with_ledger do |ledger|
     expect_ok run_together
@@ -36,6 +54,7 @@ Lab::Scenario.define 'status-of-stopped-members', 'no cluster is called healthy 
 
     first, second, third = cluster.members
     boot(first, second)
+    expect_further_agents_to_fail(first)
     expect_waiting_for(run_in_vain(first, second), third.certname)
     expect Lab::Status.wsrep(first).nil?, 'db1 answers by SQL although db3 is missing'
     expect_status Lab::Scenario::NOT_HEALTHY,

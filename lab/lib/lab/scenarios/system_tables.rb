@@ -73,16 +73,3 @@ Lab::Scenario.define 'dump-with-accounts', 'a dump of all databases takes the ac
   expect_system_tables_whole
   await_status(/\A\S+ healthy/, /\A(?!.*accounts)/m)
 end
-
-Lab::Scenario.define 'cut-after-mariabackup', 'a power cut just after a transfer by mariabackup damages no account' do
-  fresh_cluster(Lab::Scenario::BY_BACKUP)
-  self.class.spoilt = true
-  expect_ok run_together
-  as_root(member(1), Lab::Scenario::APPLICATION_ACCOUNT)
-  member(3).run('sh', '-c', 'systemctl stop mariadb && rm /var/lib/mysql/grastate.dat && systemctl start mariadb')
-  await_package_upgrade(member(3))
-  cut member(3)
-  boot member(3)
-  wait_until_restored
-  expect_system_tables_whole
-end

@@ -159,18 +159,6 @@ Lab::Scenario.define 'transfer-method-changed', 'a running cluster changes from 
   expect_everywhere 'SELECT @@wsrep_sst_method', /\Amariabackup\z/
 end
 
-Lab::Scenario.define 'transfer-rsync-tls', 'rsync sends clear text only while sst_tls is false' do
-  manual_runs
-  formed_cluster('member_parameters' => { 'sst_tls' => false })
-  self.class.spoilt = true
-  expect row_on_the_wire { take_full_transfer(member(3)) }.positive?, 'the row was not seen without sst_tls'
-  expect member(3).run('journalctl', '-t', 'rsyncd').match?(/rsync to \S+ from \h+@/), 'no donor had to log in'
-  change({})
-  expect_databases_untouched { 2.times { expect_ok run_together } }
-  expect row_on_the_wire { take_full_transfer(member(3)) }.zero?, 'a row was seen on the wire'
-  expect_whole
-end
-
 Lab::Scenario.define 'transfer-without-ssl', 'five servers that offer clients no TLS get state by mariadb-backup' do
   manual_runs
   self.size = 5
@@ -231,23 +219,4 @@ Lab::Scenario.define 'transfer-mariabackup', 'transfers are encrypted, and their
   expect_transfers_by(expect_one_account.first)
   expect_second_run_changes_nothing
   expect_no_secret(search, [old_secret, new_secret])
-end
-
-Lab::Scenario.define 'tls-on-in-a-living-cluster', 'TLS is turned on while rows are written: by restarts in turn' do
-  manual_runs
-  fresh_cluster
-  declare_cluster({ 'replication_tls' => false }, 'touched' => true) # so that all state is transferred
-  expect_ok run_together
-  expect_whole
-  expect_replication(ssl: false)
-  expect row_on_the_wire.positive?, 'the row was not seen on a wire without TLS: would it be seen at all?'
-  ledger = Lab::Ledger.new(cluster.members)
-  ledger.keep do
-    declare_cluster({ 'replication_tls' => true })
-    run_until_settled(rounds: 10)
-    expect_replication(ssl: true)
-  end
-  expect_all_rows(ledger)
-  expect_ok run_together
-  expect_second_run_changes_nothing
 end

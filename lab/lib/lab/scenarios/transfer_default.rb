@@ -44,7 +44,7 @@ module Lab
   end
 
   Scenario.define 'transfer-by-default',
-                  'galera::member chooses mariabackup: the only donor serves, and a joiner waits' do
+                  'galera::member chooses mariabackup: the only donor serves, a joiner waits, all is encrypted' do
     self.from_nothing = true
     fresh_cluster('galera::watcher::health_port' => 9200)
     declare_node(Scenario::DEFAULT_MEMBER)
@@ -62,43 +62,116 @@ module Lab
       boot(member(1))
       wait_until_restored
     end
+    expect_encrypted
   ensure
     self.class.spoilt = true
     declare
   end
 
-  Scenario.define 'transfer-by-fallback', 'one of the first members has its own packages: all use rsync' do
+  Scenario.define 'transfer-by-fallback', 'one of the first members pins its own packages: all use rsync with TLS' do
     self.from_nothing = true
     fresh_cluster
+    version = member(3).run('apt-cache', 'policy', 'mariadb-server')[/Candidate: (\S+)/, 1]
     declare_node(Scenario::DEFAULT_MEMBER + <<~PUPPET)
       node '#{member(3).certname}' {
-        class { 'galera::member': cluster => 'cluster_1', packages => ['mariadb-server', 'mariadb-client'] }
+        class { 'galera::member':
+          cluster        => 'cluster_1',
+          packages       => ['mariadb-server', 'mariadb-client'],
+          package_ensure => '#{version}',
+        }
       }
     PUPPET
     expect_ok run_together
     expect_everywhere 'SELECT @@wsrep_sst_method', /\Arsync\z/
     complete_address_lists
     expect_quiet_runs
+    expect_encrypted
   ensure
     self.class.spoilt = true
     declare
   end
 
-  # With MariaDB's own sst-initial-timeout, the joiner gives up after 300 seconds.
-  Scenario.define 'transfer-after-long-wait', 'no donor is free for 330 seconds: the joiner waits, and then joins' do
-    formed_cluster(Scenario::BY_BACKUP)
-    keep_ledger do |ledger|
-      [1, 2].each { |number| as_root(member(number), 'SET GLOBAL wsrep_desync = ON') }
-      stop_for_full_transfers(3)
-      await_journal(member(3), Settings::MARIADB_UNIT, /Shifting OPEN -> PRIMARY(?!.*-> CLOSED)/m)
-      pid = member(3).run('pidof', 'mariadbd').strip
-      Shell.wait_until('the joiner to be 330 seconds old', seconds: 400, every: 5) do
-        Integer(member(3).run('ps', '-o', 'etimes=', pid)) >= 330
+  Scenario.table 'mariabackup-faults', 'what goes wrong around a transfer by mariabackup' do
+    setup { run_rows { formed_cluster(Scenario::BY_BACKUP) } }
+
+    # db3 misses that db2 has joined, and so sends it too little of the certification index.
+    row 'donor-just-joined', 'the last step of a full transfer fails under writes: no row is skipped' do
+      keep_ledger do |ledger|
+        [3, 2].each { |number| stop_database(member(number)) }.each.with_index(2) do |number, size|
+          member(number).run('sh', '-c', 'rm /var/lib/mysql/grastate.dat && systemctl start --no-block mariadb')
+          wait_for_size(member(1), size)
+        end
+        await_journal(member(3), Settings::MARIADB_UNIT, /Shifting PRIMARY -> JOINER(?!.*-> JOINED)/m)
+        as_root(member(1), 'SET GLOBAL wsrep_desync = ON')
+        await_journal(member(2), Settings::MARIADB_UNIT, /node restart required/)
+        as_root(member(1), 'SET GLOBAL wsrep_desync = OFF')
+        expect_back_by_itself(ledger, restarts: 0..0)
+        expect server_journal(member(2)).match?(/restart required.*Local state: 0{8}/m),
+               'db2 has kept its doubtful data'
       end
-      expect !component(member(3)), 'db3 has not waited for a donor'
-      [1, 2].each { |number| as_root(member(number), 'SET GLOBAL wsrep_desync = OFF') }
-      expect_back_by_itself(ledger, restarts: 0..0)
-      expect member(3).run('pidof', 'mariadbd').strip == pid, 'db3 has needed another start'
+    end
+
+    # With MariaDB's own sst-initial-timeout, the joiner gives up after 300 seconds.
+    row 'long-wait', 'no donor is free for 330 seconds: the joiner waits, and then joins' do
+      keep_ledger do |ledger|
+        [1, 2].each { |number| as_root(member(number), 'SET GLOBAL wsrep_desync = ON') }
+        stop_for_full_transfers(3)
+        await_journal(member(3), Settings::MARIADB_UNIT, /Shifting OPEN -> PRIMARY(?!.*-> CLOSED)/m)
+        pid = member(3).run('pidof', 'mariadbd').strip
+        Shell.wait_until('the joiner to be 330 seconds old', seconds: 400, every: 5) do
+          Integer(member(3).run('ps', '-o', 'etimes=', pid)) >= 330
+        end
+        expect !component(member(3)), 'db3 has not waited for a donor'
+        [1, 2].each { |number| as_root(member(number), 'SET GLOBAL wsrep_desync = OFF') }
+        expect_back_by_itself(ledger, restarts: 0..0)
+        expect member(3).run('pidof', 'mariadbd').strip == pid, 'db3 has needed another start'
+      end
+    end
+
+    row 'power-cut-after', 'a power cut just after a transfer by mariabackup damages no account' do
+      self.class.spoilt = true
+      as_root(member(1), Scenario::APPLICATION_ACCOUNT)
+      member(3).run('sh', '-c', 'systemctl stop mariadb && rm /var/lib/mysql/grastate.dat && systemctl start mariadb')
+      await_package_upgrade(member(3))
+      cut member(3)
+      boot member(3)
+      wait_until_restored
+      expect_system_tables_whole
+    end
+
+    row 'site-files', "a transfer suits the site's files, and rebuilds bring a missing table" do
+      self.class.spoilt = true
+      cluster.members.each { |machine| SiteHistory.give_files(machine, SiteHistory::FOR_OWN_TOOLS) }
+      keep_ledger do |ledger|
+        expect_databases_untouched { expect_ok run_together }
+        stop_for_full_transfers(3)
+        wait_until_restored
+        ledger.wait_for_rows(Scenario::ROWS)
+      end
+      expect_site_files
+      expect_way_to_missing_table
+    ensure
+      declare
+    end
+
+    row 'donor-error', "the status quotes the donor's error, attempts slow down, and rsync is a way out" do
+      self.class.spoilt = true
+      keep_ledger do |ledger|
+        [1, 2].each do |number|
+          member(number).write('/etc/mysql/conf.d/site.cnf', "[sst]\ninno-backup-opts = --misspelt\n")
+        end
+        stop_for_full_transfers(3)
+        note await_status(/on the donor db\d\S+: .*unknown option '--misspelt'/, /attempts are now \d+ s apart/)
+        await_journal(member(3), Settings::MARIADB_UNIT, /the next attempt waits/)
+        change(Scenario::BY_BACKUP.merge('member_parameters' => { 'wsrep_sst_method' => 'rsync', 'wait' => 10 }))
+        run_on(cluster.members)
+        wait_until_restored
+        ledger.wait_for_rows(Scenario::ROWS)
+        Shell.wait_until('all to use rsync', seconds: 300, every: 2) do
+          cluster.members.all? { |machine| machine.try('mariadb', '-e', 'SELECT @@wsrep_sst_method').out['rsync'] }
+        end
+        await_end_of_work
+      end
     end
   end
 end

@@ -60,23 +60,6 @@ module Lab
     end
   end
 
-  # db3 misses that db2 has joined, and so sends it too little of the certification index.
-  Scenario.define 'donor-just-joined', 'the last step of a full transfer fails under writes: no row is skipped' do
-    formed_cluster(Scenario::BY_BACKUP)
-    keep_ledger do |ledger|
-      [3, 2].each { |number| stop_database(member(number)) }.each.with_index(2) do |number, size|
-        member(number).run('sh', '-c', 'rm /var/lib/mysql/grastate.dat && systemctl start --no-block mariadb')
-        wait_for_size(member(1), size)
-      end
-      await_journal(member(3), Settings::MARIADB_UNIT, /Shifting PRIMARY -> JOINER(?!.*-> JOINED)/m)
-      as_root(member(1), 'SET GLOBAL wsrep_desync = ON')
-      await_journal(member(2), Settings::MARIADB_UNIT, /node restart required/)
-      as_root(member(1), 'SET GLOBAL wsrep_desync = OFF')
-      expect_back_by_itself(ledger, restarts: 0..0)
-      expect server_journal(member(2)).match?(/restart required.*Local state: 0{8}/m), 'db2 has kept its doubtful data'
-    end
-  end
-
   # The same mistake of Galera leaves a gap after an IST. db2's applier waits for the missing writes, and its shutdown
   # waits for the applier.
   Scenario.define 'donor-just-joined-ist', 'an incremental transfer ends early, and the shutdown hangs: it is killed' do
@@ -98,23 +81,30 @@ module Lab
     end
   end
 
-  %w[rsync mariabackup].product(%w[donor joiner]).each do |method, side|
-    Scenario.define "#{side}-fails-#{method}", "the #{side} is killed or loses power at three moments of a transfer" do
-      formed_cluster(method == 'rsync' ? {} : Scenario::BY_BACKUP)
-      as_root(member(1), Scenario::BALLAST)
-      workload = Workload.new(cluster.members)
-      victim = member(side == 'donor' ? 1 : 2)
-      %i[kill cut].product(Scenario::TRANSFER_MOMENTS.to_a).each do |fault, (moment, share)|
-        note "#{fault}, #{moment}"
-        keep_ledger(ledger: workload) do
-          [3, 2].each { |number| stop_database(member(number)) }
-          workload.wait_for_rows(5)
-          Network.throttle(%w[db1], 160) do
-            transfer_until(share, method)
-            fault == :kill ? signal_database(victim, 'KILL') : cut(victim)
+  %w[rsync mariabackup].each do |method|
+    Scenario.table "transfer-fails-#{method}", 'one side is killed or loses power at three moments of a transfer' do
+      setup do
+        formed_cluster(method == 'rsync' ? {} : Scenario::BY_BACKUP)
+        as_root(member(1), Scenario::BALLAST)
+        run_rows(Workload.new(cluster.members))
+      end
+
+      { 'donor' => 1, 'joiner' => 2 }.each do |side, number|
+        row side, "the #{side} fails" do |workload|
+          victim = member(number)
+          %i[kill cut].product(Scenario::TRANSFER_MOMENTS.to_a).each do |fault, (moment, share)|
+            note "#{fault}, #{moment}"
+            keep_ledger(ledger: workload) do
+              [member(3), member(2)].each { |machine| stop_database(machine) }
+              workload.wait_for_rows(5)
+              Network.throttle(%w[db1], 160) do
+                transfer_until(share, method)
+                fault == :kill ? signal_database(victim, 'KILL') : cut(victim)
+              end
+              boot(victim) if fault == :cut
+              expect_transfer_survived(workload)
+            end
           end
-          boot(victim) if fault == :cut
-          expect_transfer_survived(workload)
         end
       end
     end

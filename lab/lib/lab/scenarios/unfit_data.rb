@@ -108,31 +108,6 @@ Lab::Scenario.define 'outage-disk-set-back',
   end
 end
 
-Lab::Scenario.define 'wrong-cluster-name',
-                     "a user's own file names another cluster: nothing is restarted or started until it is taken out" do
-  manual_runs
-  with_ledger do |ledger|
-    ledger.wait_for_rows(10)
-    short = { 'wait' => Lab::Scenario::SHORT_WAIT }
-    server.environment.write_node(member(3).certname, 'extra_settings' => 'wsrep_cluster_name = another',
-                                                      'member_parameters' => short)
-    run = expect_databases_untouched { run_agent(member(3)) }
-    says = /wsrep_cluster_name = 'another', but .* overridden in .*90-extra\.cnf/
-    expect run.output.match?(says) && !run.ok?, "the run of db3 does not fail with the name: #{run.meaning}"
-    cut(member(3))
-    boot(member(3))
-    run = run_agent(member(3))
-    expect component(member(3)) != 'Primary', 'db3 is in a cluster'
-    expect run.output.match?(says), "the run of db3 does not say so: #{run.output}"
-    note 'the name is taken out'
-    server.environment.write('cluster_size' => Lab::Scenario::MEMBERS)
-    expect_ok run_agent(member(3))
-    expect_whole
-  end
-ensure
-  server.environment.write('cluster_size' => Lab::Scenario::MEMBERS)
-end
-
 Lab::Scenario.define 'member-moved',
                      'a member is declared for another cluster: it stays until it has left, and brings no data there' do
   manual_runs

@@ -117,11 +117,17 @@ Lab::Scenario.define 'settings-before-data',
                                                    'innodb_data_file_path' => 'ibdata1:64M:autoextend' } } }
   asked = 'SELECT @@lower_case_table_names, @@innodb_page_size'
   as_users_declare_it do
-    declare_dump('CREATE DATABASE More; CREATE TABLE More.Orders (id INT PRIMARY KEY); ' \
-                 'INSERT INTO More.Orders VALUES (7);', parameters: shaped)
+    note 'the dump has a row of 20 MB, and names no schema for it'
+    declare_dump('CREATE DATABASE Other; CREATE TABLE Other.Orders (id INT PRIMARY KEY); ' \
+                 "INSERT INTO Other.Orders VALUES (7);\nUSE more;\n" \
+                 "CREATE TABLE large (id INT PRIMARY KEY, text LONGTEXT);\n" \
+                 "INSERT INTO large VALUES (1, '#{'x' * 20_000_000}');\n",
+                 parameters: shaped, snapshot: { 'schema' => 'more' })
     expect_ok run_together
     expect_whole
-    expect_on_all("#{asked}, id FROM More.Orders", "1\t8192\t7\n")
+    expect_on_all("#{asked}, id FROM Other.Orders", "1\t8192\t7\n")
+    expect_on_all('SELECT LENGTH(text) FROM more.large', "20000000\n")
+    expect cluster.members.none? { |machine| whole_transfer?(machine) }, 'a member took all data'
   end
   as_users_declare_it do
     note 'without a snapshot'
@@ -148,17 +154,5 @@ Lab::Scenario.define 'snapshot-taken-out',
     expect_ok run_together
     expect Lab::Status.whole?(cluster.members), 'the members are no cluster'
     expect_on_all("SELECT COUNT(*) FROM information_schema.schemata WHERE schema_name = 'shop'", "0\n")
-  end
-end
-
-Lab::Scenario.define 'dump-with-a-large-row', 'a row of 20 MB and no name of a schema: loaded, the same on all' do
-  manual_runs
-  as_users_declare_it do
-    declare_dump("USE more;\nCREATE TABLE large (id INT PRIMARY KEY, text LONGTEXT);\n" \
-                 "INSERT INTO large VALUES (1, '#{'x' * 20_000_000}');\n", snapshot: { 'schema' => 'more' })
-    expect_ok run_together
-    expect_whole
-    expect_on_all('SELECT LENGTH(text) FROM more.large', "20000000\n")
-    expect cluster.members.none? { |machine| whole_transfer?(machine) }, 'a member took all data'
   end
 end

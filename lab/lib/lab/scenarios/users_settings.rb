@@ -2,7 +2,6 @@
 
 # What users give to `override_options`, and the my.cnf that they have: the database reads it as they said it, and
 # nothing of that puts a member out of its cluster, or its traffic into the clear.
-
 module Lab
   # What the parts of it have in common.
   class Scenario
@@ -70,6 +69,94 @@ module Lab
       expect found == wanted, "#{machine.name} reads #{found - wanted}, not #{wanted - found}"
     end
   end
+
+  Scenario.table 'kept-out', 'a server that does not fit the cluster stays out of it, and keeps its data' do
+    setup do
+      manual_runs
+      run_rows { formed_cluster }
+    end
+
+    row 'include-vanishes', 'my.cnf of a living member loses its include: no server starts outside of the cluster' do
+      keep_ledger do |ledger|
+        ledger.wait_for_rows(Scenario::ROWS)
+        leave_out_include(member(1))
+        note 'somebody restarts db1'
+        member(1).try('timeout', 120, 'systemctl', 'restart', Settings::MARIADB_UNIT)
+        expect component(member(1)).nil?, 'the server of db1 runs outside of the cluster'
+        ledger.wait_for_rows(Scenario::ROWS)
+        declare('member_parameters' => { 'wait' => Scenario::SHORT_WAIT })
+        run = run_agent(member(1))
+        expect run.output.match?(Scenario::NOT_READ), "the run does not say which file is not read: #{run.output}"
+        put_include_back(member(1))
+        declare
+        expect_ok run_agent(member(1))
+        expect_whole
+      end
+    end
+
+    row 'ran-outside', 'a member was started without Galera: it is stopped, and the rows that it alone has are kept' do
+      keep_ledger([member(2), member(3)]) do |ledger|
+        ledger.wait_for_rows(Scenario::ROWS)
+        member(1).run('bash', '-c', Scenario::START_OUTSIDE)
+        run = run_agent(member(1))
+        expect run.output.match?(/ran without Galera.*save the data that you need/), 'the run does not say what to do'
+        expect component(member(1)).nil?, 'the server of db1 still takes writes'
+        expect File.directory?("#{member(1).disk}/var/lib/mysql/outside"), 'what was written there is gone'
+        member(1).run('bash', '-c', Scenario::EMPTY_DATADIR)
+        expect_ok run_agent(member(1))
+        expect_whole
+      end
+    end
+
+    row 'wrong-cluster-name',
+        "a user's own file names another cluster: nothing is restarted or started until it is taken out" do
+      keep_ledger do |ledger|
+        ledger.wait_for_rows(10)
+        short = { 'wait' => Scenario::SHORT_WAIT }
+        server.environment.write_node(member(3).certname, 'extra_settings' => 'wsrep_cluster_name = another',
+                                                          'member_parameters' => short)
+        run = expect_databases_untouched { run_agent(member(3)) }
+        says = /wsrep_cluster_name = 'another', but .* overridden in .*90-extra\.cnf/
+        expect run.output.match?(says) && !run.ok?, "the run of db3 does not fail with the name: #{run.meaning}"
+        cut(member(3))
+        boot(member(3))
+        run = run_agent(member(3))
+        expect component(member(3)) != 'Primary', 'db3 is in a cluster'
+        expect run.output.match?(says), "the run of db3 does not say so: #{run.output}"
+        note 'the name is taken out'
+        server.environment.write('cluster_size' => Scenario::MEMBERS)
+        expect_ok run_agent(member(3))
+        expect_whole
+      end
+    ensure
+      server.environment.write('cluster_size' => Scenario::MEMBERS)
+    end
+
+    row 'standalone-data', 'a server with a table in its own schema, in `test` or in `mysql`' do
+      cluster.renew([member(2).name], installed: true)
+      @bootstraps = self.class.bootstraps(cluster.members) # without those that the lost disk told of
+      keep_ledger([member(1), member(3)]) do |ledger|
+        { 'mine' => 'CREATE DATABASE mine;', 'test' => 'DROP DATABASE mine; CREATE DATABASE IF NOT EXISTS test;',
+          'mysql' => 'DROP DATABASE test;' }.each do |schema, first|
+          make_standalone(member(2), "#{first} CREATE TABLE #{schema}.customers (id INT PRIMARY KEY);")
+          run = run_in_vain(member(2)).first
+          expect run.output.match?(/it has data that was never in a cluster/),
+                 "db2 does not say what it has: #{run.output.lines.grep(/waiting/).join}"
+          expect held_data(member(2)).positive? && component(member(2)).nil?, 'the table is gone, or db2 has joined'
+        end
+        note 'it is made empty, but for the folder of binary logs that is left'
+        member(2).run('bash', '-c', <<~SHELL)
+          systemctl stop mariadb
+          mv /var/lib/mysql /var/lib/mysql.old && mariadb-install-db --user=mysql >/dev/null
+          install -d -o mysql -g mysql /var/lib/mysql/binlog
+          printf '\\376bin' > /var/lib/mysql/binlog/mysql-bin.000001
+        SHELL
+        expect_ok run_agent(member(2))
+        ledger.wait_for_rows(5)
+      end
+      expect_whole
+    end
+  end
 end
 
 Lab::Scenario.define 'users-settings',
@@ -97,57 +184,4 @@ Lab::Scenario.define 'users-settings',
   declare('member_parameters' => { 'override_options' => options })
   expect_ok run_agent(member(1))
   expect_whole
-end
-
-Lab::Scenario.define 'include-missing',
-                     "my.cnf does not include the cluster's settings: no server starts outside, and the run says why" do
-  manual_runs
-  fresh_cluster('member_parameters' => { 'wait' => Lab::Scenario::SHORT_WAIT })
-  leave_out_include(*cluster.members)
-  runs = run_together
-  started = asked_of_all('SELECT @@wsrep_on').reject { |_, answer| answer.empty? }
-  expect started.empty?, "servers were started, with wsrep_on #{started}"
-  expect runs.any? { |run| run.output.match?(Lab::Scenario::NOT_READ) },
-         "no run says which file is not read: #{runs.map(&:output).join}"
-  put_include_back(*cluster.members)
-  declare
-  expect_ok run_together
-  expect_whole
-end
-
-Lab::Scenario.define 'include-vanishes',
-                     'my.cnf of a living member loses its include: no server starts outside of the cluster' do
-  manual_runs
-  with_ledger do |ledger|
-    ledger.wait_for_rows(Lab::Scenario::ROWS)
-    leave_out_include(member(1))
-    note 'somebody restarts db1'
-    member(1).try('timeout', 120, 'systemctl', 'restart', Lab::Settings::MARIADB_UNIT)
-    expect component(member(1)).nil?, 'the server of db1 runs outside of the cluster'
-    ledger.wait_for_rows(Lab::Scenario::ROWS)
-    declare('member_parameters' => { 'wait' => Lab::Scenario::SHORT_WAIT })
-    run = run_agent(member(1))
-    expect run.output.match?(Lab::Scenario::NOT_READ), "the run does not say which file is not read: #{run.output}"
-    put_include_back(member(1))
-    declare
-    expect_ok run_agent(member(1))
-    expect_whole
-  end
-end
-
-Lab::Scenario.define 'ran-outside',
-                     'a member was started without Galera: it is stopped, and the rows that it alone has are kept' do
-  manual_runs
-  formed_cluster
-  keep_ledger([member(2), member(3)]) do |ledger|
-    ledger.wait_for_rows(Lab::Scenario::ROWS)
-    member(1).run('bash', '-c', Lab::Scenario::START_OUTSIDE)
-    run = run_agent(member(1))
-    expect run.output.match?(/ran without Galera.*save the data that you need/), 'the run does not say what to do'
-    expect component(member(1)).nil?, 'the server of db1 still takes writes'
-    expect File.directory?("#{member(1).disk}/var/lib/mysql/outside"), 'what was written there is gone'
-    member(1).run('bash', '-c', Lab::Scenario::EMPTY_DATADIR)
-    expect_ok run_agent(member(1))
-    expect_whole
-  end
 end

@@ -1,7 +1,6 @@
 # frozen_string_literal: true
 
 # Members are watched between agent runs, and nobody runs an agent by hand.
-
 module Lab
   # What these have in common.
   class Scenario
@@ -36,6 +35,61 @@ module Lab
       end
     end
   end
+
+  Scenario.table 'watchers', 'what watchers do beside an operator, the daemon and a slow disk' do
+    setup { run_rows { formed_cluster } }
+
+    row 'stopped-by-hand', 'a server that was stopped by hand stays so while others serve' do
+      keep_ledger do |ledger|
+        before = agent_runs
+        stop_database(member(2))
+        sleep Scenario::QUIET_SECONDS
+        expect agent_runs == before, 'a watcher has started an agent run'
+        ledger.wait_for_rows(5)
+        member(2).run('systemctl', 'start', Settings::MARIADB_UNIT)
+        wait_until_whole
+      end
+    end
+
+    row 'killed-while-hung', 'systemd replaces a watcher that is killed while its sync hangs' do
+      machine = member(1)
+      main_pid = -> { machine.run('systemctl', 'show', '--value', '--property=MainPID', 'galera-watch').to_i }
+      waiting = -> { machine.try('pgrep', '--exact', '--runstates', 'D', '--older', '3', 'galera-watch').out.split }
+      await_status(/\A\S+ healthy/)
+      SlowDisk.during([machine], program: 'galera-watch', bytes_per_second: 1) do
+        Shell.wait_until("the watcher's sync to hang", seconds: 30, every: 1) do
+          as_root(member(2), 'FLUSH PRIVILEGES') # reaches the gcache, and needs no table that the watcher would record
+          waiting.call.any?
+        end
+        hung = waiting.call
+        killed = main_pid.call
+        machine.run('kill', '-KILL', killed.to_s)
+        Shell.wait_until('a new watcher', seconds: 30, every: 1) { ![0, killed].include?(main_pid.call) }
+        expect waiting.call.intersect?(hung), 'the sync has ended, so the new watcher shows nothing'
+      end
+      await_status(/\A\S+ healthy/)
+    end
+
+    row 'beside-daemon', "after a boot, the watcher's run comes before that of Puppet's daemon" do
+      keep_ledger do |ledger|
+        cluster.members.each { |machine| enable_daemon_behind_lock(machine) }
+        stop_one_after_another(ledger)
+        boot(*cluster.members)
+        cluster.members.each do |machine|
+          run = await_journal(machine, Scenario::AGENT_RUN, /Applied catalog/)
+          expect !run.include?('Service[galera-watch]'), "the run waited for its own watcher on #{machine.name}"
+          daemon = await_journal(machine, 'puppet', /Applied catalog|already in progress|skipped/i)
+          expect daemon.include?('Starting Puppet client'), "the daemon's turn came too early on #{machine.name}"
+        end
+        wait_until_whole
+      end
+    ensure
+      cluster.members.select(&:running?).each do |machine|
+        machine.run('rm', '-f', Scenario::DAEMON_DROPIN)
+        machine.run('systemctl', 'disable', '--now', 'puppet')
+      end
+    end
+  end
 end
 
 Lab::Scenario.define 'watched-outage', 'power goes on all members, and their watchers have it mended' do
@@ -46,37 +100,5 @@ Lab::Scenario.define 'watched-outage', 'power goes on all members, and their wat
     expect_back_by_itself(ledger, restarts: 1..1)
     expect agent_runs.positive?, 'no watcher has started an agent run'
     note "agent runs that watchers started: #{agent_runs}"
-  end
-end
-
-Lab::Scenario.define 'watched-beside-daemon', "after a boot, the watcher's run comes before that of Puppet's daemon" do
-  with_ledger do |ledger|
-    cluster.members.each { |machine| enable_daemon_behind_lock(machine) }
-    stop_one_after_another(ledger)
-    boot(*cluster.members)
-    cluster.members.each do |machine|
-      run = await_journal(machine, Lab::Scenario::AGENT_RUN, /Applied catalog/)
-      expect !run.include?('Service[galera-watch]'), "the run waited for its own watcher on #{machine.name}"
-      daemon = await_journal(machine, 'puppet', /Applied catalog|already in progress|skipped/i)
-      expect daemon.include?('Starting Puppet client'), "the daemon's turn came too early on #{machine.name}"
-    end
-    wait_until_whole
-  end
-ensure
-  cluster.members.select(&:running?).each do |machine|
-    machine.run('rm', '-f', Lab::Scenario::DAEMON_DROPIN)
-    machine.run('systemctl', 'disable', '--now', 'puppet')
-  end
-end
-
-Lab::Scenario.define 'watched-maintenance', 'a server that was stopped by hand stays so while others serve' do
-  with_ledger do |ledger|
-    before = agent_runs
-    stop_database(member(2))
-    sleep Lab::Scenario::QUIET_SECONDS
-    expect agent_runs == before, 'a watcher has started an agent run'
-    ledger.wait_for_rows(5)
-    member(2).run('systemctl', 'start', Lab::Settings::MARIADB_UNIT)
-    wait_until_whole
   end
 end

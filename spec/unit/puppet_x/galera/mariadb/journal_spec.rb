@@ -3,7 +3,8 @@
 require 'spec_helper'
 require 'puppet_x/galera/mariadb/journal'
 
-# A fake journalctl, with entries as journald 252 writes them. `lab/scenarios reason-read-late` has the real one.
+# A fake journalctl, with entries as journald 252 writes them. The lab has the real one, in
+# `member-runs/reason-read-late`.
 RSpec.describe PuppetX::Galera::Journal do
   def systemd(id, text)
     { INVOCATION_ID: id, _SYSTEMD_UNIT: 'init.scope', MESSAGE: text }

@@ -5,7 +5,7 @@ require 'puppet_x/galera/tuning/help'
 require 'puppet_x/galera/tuning/relocation'
 require 'puppet_x/galera/tuning/variables'
 
-# The lab's scenarios places-… have real servers.
+# The lab's scenario `places` has real servers.
 RSpec.describe PuppetX::Galera::Tuning::Relocation do
   tuning = PuppetX::Galera::Tuning
 
