@@ -9,7 +9,7 @@ module Lab
     private
 
     def restore_alone(machine)
-      archive = Dir[File.join(Settings.project_dir, 'pkg/*.tar.gz')].max
+      archive = Release.find.path
       machine.write("/root/#{File.basename(archive)}", File.binread(archive))
       machine.write('/root/backup.key', "#{BACKUP_KEY}\n")
       FileUtils.rm_rf(File.join(machine.disk, machine.platform.plugindir))
