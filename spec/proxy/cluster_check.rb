@@ -13,6 +13,7 @@ RSpec.describe 'The clients of two proxies' do
     File.write('/etc/hosts', "127.0.0.1 localhost\n#{first} proxy1\n#{second} proxy2\n")
     Puppet.initialize_settings
     @servers = WatchedCluster.members('thread_handling = pool-of-threads', 'thread_pool_size = 2')
+    @servers.each { |one| one.confirms_samples = true }
     WatchedCluster.form(*@servers)
   end
 

@@ -7,7 +7,8 @@ require_relative '../support/certificates'
 # A fake of the orchestrator's route for one watcher. It keeps the last report.
 class FakeWatchRoute
   attr_reader :report
-  attr_writer :verdicts
+  # +confirms_samples+: as if all members had the same rows after DDL. Otherwise the watcher soon wants a comparison.
+  attr_writer :verdicts, :confirms_samples
 
   def initialize(directory)
     @directory = directory
@@ -37,12 +38,17 @@ class FakeWatchRoute
   def reply_to(call)
     deadline = Time.now + (call['wait_ms'] / 1000.0)
     loop do
-      verdicts = @verdicts
+      verdicts = @verdicts.merge(confirmations(call))
       known = verdicts.hash.abs.to_s
       return { protocol: 1, known: known, verdicts: verdicts } if known != call['known'] || Time.now > deadline
 
       sleep 0.05
     end
+  end
+
+  def confirmations(call)
+    samples = call.dig('details', 'samples', 'unconfirmed') if @confirms_samples
+    samples.to_a.to_h { |sample| ["sample #{sample}", true] }
   end
 
   def serve(peer)

@@ -15,7 +15,7 @@ module Rig
     attr_reader :watcher
     attr_writer :program
 
-    def_delegators :@route, :report, :verdicts=
+    def_delegators :@route, :report, :verdicts=, :confirms_samples=
 
     def initialize(*, **)
       super
