@@ -1,6 +1,7 @@
 # frozen_string_literal: true
 
 # Run by tools/test-backup: a fenced member boots without the repository, and asks its neighbour's real watcher.
+require_relative '../../tools/lib/releases'
 require_relative '../support/archived_cluster'
 require 'puppet_x/galera/backup/sites/guard'
 require 'puppet_x/galera/backup/sites/takeover'
@@ -10,7 +11,7 @@ RSpec.describe 'a member that boots without the repository' do
   watcher = File.expand_path('build/release/bin/galera-watch')
   own_folders = %w[/etc/galera-backup /var/lib/galera-archive /var/lib/galera-watch /run/galera-member
                    /run/galera-watch]
-  releases = { 'this release' => 'lib', '0.8.0' => 'build/0.8.0/lib' }
+  releases = { 'this release' => 'lib', Releases.last => "#{Releases.source(Releases.last)}/lib" }
   arm = 'PuppetX::Galera::Backup.then { |backup| backup::Sites::Guard.new(backup::Config.load("nightly")).watch {} }'
 
   def settings(**changes)
