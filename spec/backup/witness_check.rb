@@ -11,7 +11,7 @@ RSpec.describe 'a member that boots without the repository' do
   watcher = File.expand_path('build/release/bin/galera-watch')
   own_folders = %w[/etc/galera-backup /var/lib/galera-archive /var/lib/galera-watch /run/galera-member
                    /run/galera-watch]
-  releases = { 'this release' => 'lib', Releases.last => "#{Releases.source(Releases.last)}/lib" }
+  releases = { 'this release' => 'lib', Releases.last => "#{Releases.runnable(Releases.last)}/lib" }
   arm = 'PuppetX::Galera::Backup.then { |backup| backup::Sites::Guard.new(backup::Config.load("nightly")).watch {} }'
 
   def settings(**changes)

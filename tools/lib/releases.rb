@@ -37,6 +37,14 @@ module Releases
       folder
     end
 
+    # A copy of that whose Ruby code can run on a member. Its native library is that of this build.
+    def runnable(version)
+      folder = File.join(PROJECT, 'build/released-sources', "#{commit(version)}-runnable")
+      export(version, PROJECT, folder) unless File.directory?(folder)
+      system('ln', '-sfT', "#{PROJECT}/build/release/lib", "#{folder}/lib/puppet_x/galera/native", exception: true)
+      folder
+    end
+
     private
 
     def export(version, project, folder)
