@@ -6,9 +6,10 @@ RSpec.shared_examples 'readers of current rows' do |far, near|
   read = 'SELECT n FROM stock WHERE id = 1'
   name_query = 'SELECT @@wsrep_node_name'
 
+  # A table that is replaced and then locked needs a comparison, which the fake orchestrator never starts.
   before do
-    writer.sql('USE shop; CREATE OR REPLACE TABLE stock (id INT PRIMARY KEY, n INT); CREATE OR REPLACE TABLE dumped ' \
-               '(id SERIAL); INSERT stock SELECT seq, 0 FROM seq_1_to_2000')
+    writer.sql('USE shop; CREATE TABLE IF NOT EXISTS stock (id INT PRIMARY KEY, n INT); CREATE TABLE IF NOT EXISTS ' \
+               'dumped (id SERIAL); DELETE FROM dumped; REPLACE stock SELECT seq, 0 FROM seq_1_to_2000')
     others.each { |one| one.sql('SELECT 1 FROM shop.dumped') }
   end
 
