@@ -65,12 +65,13 @@ module Tiers
       return record(wanted) if @options[:record]
 
       commands = in_time(wanted)
-      @report.summary(commands) if @options[:list]
-      announce(commands, wanted - commands) if @options[:list] || @selection.long?
-      return true if @options[:list] || commands.empty?
+      return list(commands, wanted - commands) if @options[:list]
 
       needs = IO.popen(%w[tools/check-host --missing], &:read).lines(chomp: true)
-      needs.empty? ? run(commands) : run_without_lab(commands, needs)
+      return run_without_lab(commands, needs) if needs.any?
+
+      announce(commands, wanted - commands) if @selection.long?
+      commands.empty? || run(commands)
     end
 
     private
@@ -127,6 +128,12 @@ module Tiers
 
     def due(commands)
       @options[:restart] || !@selection.long? ? commands : commands.reject { |command| @results.passed?(command) }
+    end
+
+    def list(commands, postponed)
+      @report.summary(commands)
+      announce(commands, postponed)
+      true
     end
 
     def announce(commands, postponed)

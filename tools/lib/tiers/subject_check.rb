@@ -18,7 +18,7 @@ module Tiers
 
     def problems
       [*files_without_subject.map { |path| "#{path} is among the sources of no subject" },
-       *@table.subjects.flat_map { |subject| problems_of(subject) }, *budget]
+       *@table.subjects.flat_map { |subject| problems_of(subject) }, budget].compact
     end
 
     private
@@ -32,7 +32,8 @@ module Tiers
       patterns = subject.sources + subject.also
       stale = patterns.reject { |pattern| @files.any? { |path| Subject.match?(pattern, path) } }
       [*stale.map { |pattern| "the subject #{subject.name} names #{pattern}, which matches no file" },
-       *("the subject #{subject.name} needs both sources and commands" if patterns.empty? || subject.commands.empty?)]
+       ("the subject #{subject.name} needs both sources and commands" if patterns.empty? || subject.commands.empty?)]
+        .compact
     end
 
     def budget
