@@ -37,7 +37,7 @@ Verdicts current_verdicts(const std::optional<Told>& last) {
   constexpr std::chrono::seconds kMaxAge{15};
   if (!last) return {};
   Verdicts all = last->reply.verdicts;
-  if (Clock::now() > last->asked + kMaxAge) all.erase("better_member_serves");
+  if (std::chrono::steady_clock::now() > last->asked + kMaxAge) all.erase("better_member_serves");
   return all;
 }
 
