@@ -122,7 +122,10 @@ Lab::Scenario.define 'released-upgrade', 'a cluster of 0.1.0 jumps to this relea
   decline_self_signed_certificate
 
   keep_ledger do |ledger|
-    expect_databases_untouched { upgrade_halfway }
+    before = service_starts
+    upgrade_halfway
+    restarts = service_starts.zip(before).map { |now, earlier| now - earlier }
+    expect restarts == [Lab::Scenario::UPGRADE_RESTARTS, 0, 0], "the members have restarted #{restarts} times"
     stop_one_after_another(ledger)
     boot(*cluster.members)
     expect_ok run_together
