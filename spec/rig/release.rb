@@ -110,7 +110,8 @@ module Rig
       end
     end
 
-    # A file that is there stays, since a test may have damaged it. One self-signed key serves all: it takes seconds.
+    # Does not overwrite existing files, because some tests corrupt them on purpose. All members share one self-signed
+    # key, because generating a key takes seconds.
     def give_keys(member)
       own = Certificates.files(member.name)
       files = { 'ca.pem' => own['certs/ca.pem'],

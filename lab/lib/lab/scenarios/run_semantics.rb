@@ -143,7 +143,7 @@ module Lab
       expect_whole
     end
 
-    row 'root-password-unknown', 'a run that may not ask the server says so at once, and how to mend it' do
+    row 'root-password-unknown', 'a run whose login is denied fails at once, and its error names the fix' do
       expect_ok run_together # an earlier row or scenario may have left messages for the members
       with_root_password do
         run = run_agent(member(1))
