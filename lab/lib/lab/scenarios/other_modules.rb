@@ -92,10 +92,15 @@ module Lab
       cluster.members.map { |machine| server_journal(machine).scan('Started mariadb.service').size }
     end
 
+    # +before+: an earlier result of service_starts
+    def restarts_since(before)
+      service_starts.zip(before).map { |now, earlier| now - earlier }
+    end
+
     def expect_two_restarts_each
       before = service_starts
       yield
-      restarts = service_starts.zip(before).map { |now, earlier| now - earlier }
+      restarts = restarts_since(before)
       expect restarts.all?(2), "the members have restarted #{restarts.join(', ')} times"
     end
 

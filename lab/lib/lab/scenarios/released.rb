@@ -51,11 +51,11 @@ module Lab
       yield
       upgraded = versions.zip(watcher_versions).map { |old, new| old == Releases.last && new != old }
       wanted = upgraded.map { it ? UPGRADE_RESTARTS : 0 }
-      restarts = -> { service_starts.zip(before).map { |now, earlier| now - earlier } }
       Shell.wait_until("the members to restart #{wanted} times", seconds: PLANNED_SECONDS, every: 1) do
-        restarts.call.sum >= wanted.sum && Status.whole?(cluster.members)
+        restarts_since(before).sum >= wanted.sum && Status.whole?(cluster.members)
       end
-      expect restarts.call == wanted, "the members have restarted #{restarts.call} times, not #{wanted}"
+      restarts = restarts_since(before)
+      expect restarts == wanted, "the members have restarted #{restarts} times, not #{wanted}"
     end
 
     def expect_vote_policies(*wanted)
@@ -124,7 +124,7 @@ Lab::Scenario.define 'released-upgrade', 'a cluster of 0.1.0 jumps to this relea
   keep_ledger do |ledger|
     before = service_starts
     upgrade_halfway
-    restarts = service_starts.zip(before).map { |now, earlier| now - earlier }
+    restarts = restarts_since(before)
     expect restarts == [Lab::Scenario::UPGRADE_RESTARTS, 0, 0], "the members have restarted #{restarts} times"
     stop_one_after_another(ledger)
     boot(*cluster.members)
